@@ -49,6 +49,11 @@ public final class StartScript {
             environment.keySet().removeIf(name -> name.startsWith("ROLLCALL") || name.equals("XDG_CACHE_HOME"));
             environment.remove("HOME");
             environment.put("JAVA_HOME", folder.resolve("jdk").toString());
+            // The script leaves out its own collector if it sees another. It would split other flags at spaces.
+            List<String> collectors = more.stream()
+                    .filter(flag -> flag.matches("-XX:\\+Use\\w*GC"))
+                    .toList();
+            environment.put("ROLLCALL_JAVA_OPTS", String.join(" ", collectors));
             TestProcess process = TestProcess.start(program, line -> {});
             int exit = process.awaitEnd(TIMEOUT);
             List<String> printed = process.output().lines().toList();
@@ -56,7 +61,7 @@ public final class StartScript {
             if (exit != 0 || end < 0) {
                 throw new IOException(script + " ended with " + exit + ": " + process.output());
             }
-            List<String> flags = new ArrayList<>(printed.subList(0, end));
+            List<String> flags = new ArrayList<>(printed.subList(0, end - collectors.size()));
             flags.addAll(more);
             return List.copyOf(flags);
         } finally {

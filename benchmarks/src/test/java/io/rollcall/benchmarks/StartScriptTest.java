@@ -28,6 +28,15 @@ class StartScriptTest {
     }
 
     @Test
+    void a_given_garbage_collector_replaces_that_of_the_script() throws Exception {
+        Path release = Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+
+        List<String> flags = StartScript.flags(Path.of("../server/bin/rollcall"), release, List.of("-XX:+UseSerialGC"));
+
+        assertThat(flags).filteredOn(flag -> flag.endsWith("GC")).containsExactly("-XX:+UseSerialGC");
+    }
+
+    @Test
     void a_script_that_fails_is_reported_with_its_message() throws Exception {
         Path release = Files.createFile(folder.resolve("release"));
         Path script = Files.writeString(folder.resolve("script"), "echo no Java found; exit 2");
