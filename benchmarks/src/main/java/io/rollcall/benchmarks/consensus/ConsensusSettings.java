@@ -12,6 +12,7 @@ import java.util.List;
  *
  * @param before another build, which {@code writes} measures as the side {@code before}
  * @param jvm added to the JVM flags of the start script
+ * @param beforeJvm takes the place of {@code jvm} for the side {@code before}; empty for the same flags
  * @param dir parent of all data directories; empty for the system's temporary directory
  * @param json file for the figures as JSON; empty for none
  * @param drawing file for the drawing of {@code timeline}, an SVG; empty for none
@@ -27,6 +28,7 @@ public record ConsensusSettings(
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
         @Default(value = "-Xmx1g", separator = " ") List<String> jvm,
+        @Default(value = "", separator = " ") List<String> beforeJvm,
         @Default("") String dir,
         @Default("") String json,
         @Default("") String drawing,
@@ -56,13 +58,13 @@ public record ConsensusSettings(
 
     /** The same with the other build. */
     ConsensusSettings withBefore() {
-        return with(before, jvm);
+        return with(before, beforeJvm.isEmpty() ? jvm : beforeJvm);
     }
 
     private ConsensusSettings with(Path jar, List<String> flags) {
         return new ConsensusSettings(
-                jar, before, flags, dir, json, drawing, etcd, sides, writers, age, warmUp, seconds, rounds, tries,
-                entries, rate, writes);
+                jar, before, flags, beforeJvm, dir, json, drawing, etcd, sides, writers, age, warmUp, seconds, rounds,
+                tries, entries, rate, writes);
     }
 
     Duration window() {
