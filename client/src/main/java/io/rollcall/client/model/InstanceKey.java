@@ -77,6 +77,17 @@ public record InstanceKey(String app, String id) implements Comparable<InstanceK
         }
     }
 
+    // The generated equals and hashCode call method handles, which the JVM's first compiler does not inline.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof InstanceKey that && id.equals(that.id) && app.equals(that.app);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * app.hashCode() + id.hashCode();
+    }
+
     @Override
     public int compareTo(InstanceKey other) {
         int byApp = app.compareTo(other.app);

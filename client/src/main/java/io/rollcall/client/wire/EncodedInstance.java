@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class EncodedInstance {
     /** Odd, with its one-bits spread over the whole word, so that factors do not cancel out. */
     private static final long MIX = 0x9E3779B97F4A7C15L;
+
+    /** The platform creates a digest by reflection, which is too slow for each registration. */
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(EncodedInstance::sha256);
 
     private final byte[] members;
     private final InstanceStatus status;
@@ -37,7 +41,7 @@ public final class EncodedInstance {
         this.status = status;
         this.lease = lease.equals(LeaseTerms.DEFAULT) ? LeaseTerms.DEFAULT : lease;
         this.vips = interned(vips.plain());
-        this.secureVips = interned(vips.secure());
+        this.secureVips = Objects.equals(vips.secure(), this.vips) ? this.vips : interned(vips.secure());
         this.lastDirtyTimestamp = lastDirtyTimestamp;
     }
 
@@ -97,15 +101,18 @@ public final class EncodedInstance {
     private long membersHash() {
         long hash = membersHash;
         if (hash == 0) {
-            try {
-                byte[] digest = MessageDigest.getInstance("SHA-256").digest(members);
-                hash = ByteBuffer.wrap(digest).getLong();
-            } catch (NoSuchAlgorithmException impossible) {
-                throw new IllegalStateException("every Java platform has SHA-256", impossible);
-            }
+            hash = ByteBuffer.wrap(SHA_256.get().digest(members)).getLong();
             membersHash = hash;
         }
         return hash;
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
     }
 
     /** Returns a copy with another status. The bytes do not contain the status and are shared. */

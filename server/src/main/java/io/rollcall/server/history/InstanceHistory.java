@@ -110,10 +110,24 @@ public final class InstanceHistory {
     /** Adds who caused the event of a write, which only the node knows that received the request. */
     synchronized void attribute(InstanceKey key, Dot write, String author) {
         for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
-            shelf.computeIfPresent(key, (same, events) -> events.stream()
-                    .map(event -> write.equals(event.write()) ? event.by(author) : event)
-                    .toList());
+            List<InstanceEvent> events = shelf.get(key);
+            if (events != null) {
+                shelf.put(key, attributed(events, write, author));
+                return;
+            }
         }
+    }
+
+    /** Searches from the end, because the event is nearly always the newest. */
+    private static List<InstanceEvent> attributed(List<InstanceEvent> events, Dot write, String author) {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            if (write.equals(events.get(i).write())) {
+                List<InstanceEvent> now = new ArrayList<>(events);
+                now.set(i, events.get(i).by(author));
+                return List.copyOf(now);
+            }
+        }
+        return events;
     }
 
     private List<InstanceEvent> take(InstanceKey key) {
@@ -143,17 +157,23 @@ public final class InstanceHistory {
         return List.copyOf(now);
     }
 
-    private static InstanceEvent leastImportant(List<InstanceEvent> events) {
-        return events.stream()
-                .filter(event -> !event.type().isDecision())
-                .findFirst()
-                .orElse(events.get(0));
+    /** Returns the index of the oldest event that is no decision, or else of the oldest one. */
+    private static int leastImportant(List<InstanceEvent> events) {
+        for (int i = 0; i < events.size(); i++) {
+            if (!events.get(i).type().isDecision()) {
+                return i;
+            }
+        }
+        return 0;
     }
 
     private void forgetOld() {
         long before = now() - KEPT.toMillis();
         forgetGone(Shelf.GONE, before);
         forgetGone(Shelf.GONE_BY_DECISION, before);
+        if (size <= mostEvents) {
+            return;
+        }
         for (Shelf shelf : Shelf.values()) {
             while (size > mostEvents && !shelf(shelf).isEmpty()) {
                 forgetOldest(shelf);
