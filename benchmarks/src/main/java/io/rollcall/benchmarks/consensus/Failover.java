@@ -53,8 +53,8 @@ final class Failover {
         table.print();
         Spread spread = Spread.of(millis);
         Figures.say("all, in the order of the tries, ms: %s", Figures.list(millis));
-        Figures.below("kill -9 of the leader to the next committed write, median", spread.median() / 1e3, 2, "s");
-        Figures.below("the same, worst of " + millis.size(), spread.most() / 1e3, 2, "s");
+        Figures.below("kill -9 of the leader to the next committed write, median", spread.median() / 1e3, 1, "s");
+        Figures.below("the same, worst of " + millis.size(), spread.most() / 1e3, 1, "s");
         report.table("summary", "median ms", "worst ms").row(spread.median(), spread.most());
     }
 
