@@ -12,8 +12,9 @@ import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.GroupInfoRequest;
@@ -121,9 +122,26 @@ final class EngineClient {
         if (last != null) {
             server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                     .setServerRequest(serverRequest(leader, self))
-                    .setLeaderLastEntry(
-                            TermIndexProto.newBuilder().setTerm(last.getTerm()).setIndex(last.getIndex()))
+                    .setLeaderLastEntry(last.toProto())
                     .build());
+        }
+    }
+
+    /** Asks whether another member would vote for this one after {@code term}: a pre-vote. It changes no term. */
+    CompletableFuture<Boolean> wouldVote(RaftPeerId voter, long term) {
+        try {
+            RequestVoteRequestProto.Builder request = RequestVoteRequestProto.newBuilder()
+                    .setServerRequest(serverRequest(self, voter))
+                    .setCandidateTerm(term)
+                    .setPreVote(true);
+            TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
+            if (last != null) {
+                request.setCandidateLastEntry(last.toProto());
+            }
+            return MemberRpc.call(rpc.link(voter), MemberCall.VOTE, request.build(), RequestVoteReplyProto::parseFrom)
+                    .thenApply(reply -> reply.getServerReply().getSuccess() && reply.getTerm() <= term);
+        } catch (IOException | RuntimeException failed) {
+            return CompletableFuture.failedFuture(failed);
         }
     }
 

@@ -51,6 +51,7 @@ final class EngineSupervisor implements AutoCloseable {
     private final GroupJoiner joiner;
     private final LeaderWatch leaderWatch;
     final LostLeader lostLeader;
+    private final SilentLeader silentLeader;
     final MembershipChanges membershipChanges;
     private final InvitedMembers invited;
     private final AtomicLong leaderChanges = new AtomicLong();
@@ -76,6 +77,7 @@ final class EngineSupervisor implements AutoCloseable {
                 new GroupJoiner(settings, lifecycle, loop, started -> engine.get() == started, environment.nodes());
         this.leaderWatch = new LeaderWatch(settings, lifecycle, joiner, loop, requests);
         this.lostLeader = new LostLeader(requests, this::engine);
+        this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
         this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
     }
@@ -220,6 +222,7 @@ final class EngineSupervisor implements AutoCloseable {
 
     private void maintain(Engine running) {
         leaderWatch.check(running);
+        silentLeader.watch();
         joiner.requireMembership(running);
         invited.check(running);
         mark.settle();
@@ -264,6 +267,7 @@ final class EngineSupervisor implements AutoCloseable {
 
     void leaderChanged() {
         leaderChanges.incrementAndGet();
+        silentLeader.watch();
     }
 
     void membersChanged() {

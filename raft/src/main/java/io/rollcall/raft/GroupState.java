@@ -119,16 +119,13 @@ final class GroupState {
         return server.getDivision(id).getRaftConf().getLogEntryIndex();
     }
 
-    /** Whether this member leads others and has applied its whole log, so that no entry carries the commit index. */
-    boolean isIdleLeader() {
+    /** How long this follower has not heard of its leader; zero while it works on a request of the leader. */
+    Duration leaderSilence() {
         return division()
-                .map(one -> one.getInfo().isLeaderReady()
-                        && one.getRaftConf().getCurrentPeers().size() > 1
-                        && one.getRaftLog().getNextIndex() - 1
-                                <= one.getStateMachine()
-                                        .getLastAppliedTermIndex()
-                                        .getIndex())
-                .orElse(false);
+                .map(one -> one.getInfo().getRoleInfoProto().getFollowerInfo())
+                .filter(follower -> follower.getOutstandingOp() == 0)
+                .map(follower -> Duration.ofMillis(follower.getLeaderInfo().getLastRpcElapsedTimeMs()))
+                .orElse(Duration.ZERO);
     }
 
     /**

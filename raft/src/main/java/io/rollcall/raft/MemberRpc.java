@@ -169,8 +169,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         T read(byte[] bytes) throws IOException;
     }
 
-    private static <T> CompletableFuture<T> call(
-            MemberLink link, MemberCall call, MessageLite request, Decoder<T> answer) {
+    static <T> CompletableFuture<T> call(MemberLink link, MemberCall call, MessageLite request, Decoder<T> answer) {
         return link.request(call.kind(), request.toByteArray()).thenApply(bytes -> {
             try {
                 return answer.read(bytes);
