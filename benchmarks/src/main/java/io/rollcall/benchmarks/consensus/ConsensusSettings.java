@@ -21,6 +21,7 @@ import java.util.List;
  * @param writers numbers of concurrent writers, measured in turn
  * @param age for {@code aging}: seconds after which no further period begins
  * @param warmUp seconds before the measurement; a JVM that still compiles is several times slower
+ * @param fault for {@code failover}: what happens to the leader, {@code kill} or {@code freeze}
  * @param rate ephemeral requests a second
  * @param writes persistent writes a second beside other traffic
  */
@@ -40,6 +41,7 @@ public record ConsensusSettings(
         @Default("5") int seconds,
         @Default("5") int rounds,
         @Default("20") int tries,
+        @Default("kill") String fault,
         @Default("100000") int entries,
         @Default("600") int rate,
         @Default("100") int writes) {
@@ -64,7 +66,7 @@ public record ConsensusSettings(
     private ConsensusSettings with(Path jar, List<String> flags) {
         return new ConsensusSettings(
                 jar, before, flags, beforeJvm, dir, json, drawing, etcd, sides, writers, age, warmUp, seconds, rounds,
-                tries, entries, rate, writes);
+                tries, fault, entries, rate, writes);
     }
 
     Duration window() {

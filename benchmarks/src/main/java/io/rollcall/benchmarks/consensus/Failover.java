@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Kills the leader during writes and measures the time until another node commits one. The writer alternates between
+ * Kills or freezes the leader during writes and measures the time until another node commits one. The writer alternates between
  * the two remaining nodes and pauses for a few milliseconds after each refusal. At the end, all nodes must have every
  * acknowledged write.
  */
@@ -28,22 +28,47 @@ final class Failover {
     private static final int WRITES_BEFORE = 100;
 
     private final RollcallGroup group;
+    private final Fault fault;
     private final Fleet fleet = new Fleet(5, 100);
     /** The timestamp of the last acknowledged write, by instance. */
     private final Map<Integer, Long> acknowledged = new TreeMap<>();
 
     private long writes;
 
-    private Failover(RollcallGroup group) {
+    /** What happens to the leader. */
+    enum Fault {
+        /** Its connections end, and its port refuses new ones. */
+        KILL("kill -9"),
+        /** Its connections stay open and silent, as after the loss of its network or power. */
+        FREEZE("kill -STOP");
+
+        private final String command;
+
+        Fault(String command) {
+            this.command = command;
+        }
+
+        static Fault of(String flag) {
+            return switch (flag) {
+                case "kill" -> KILL;
+                case "freeze" -> FREEZE;
+                default -> throw new IllegalArgumentException("--fault " + flag + ": allowed are kill and freeze");
+            };
+        }
+    }
+
+    private Failover(RollcallGroup group, Fault fault) {
         this.group = group;
+        this.fault = fault;
     }
 
     static void run(ConsensusSettings settings, TableReport report) throws IOException {
+        Fault fault = Fault.of(settings.fault());
         Disk.describe(settings.directory());
         Table table = report.table("failover", "try", "killed", "ms", "refused", "answered by");
         List<Double> millis = new ArrayList<>();
         try (RollcallGroup group = RollcallGroup.start(settings, RollcallGroup.Members.ALL)) {
-            Failover failover = new Failover(group);
+            Failover failover = new Failover(group, fault);
             group.wake(failover.fleet.instance(0));
             for (int i = 0; i < settings.tries(); i++) {
                 millis.add(failover.once(i, table));
@@ -53,7 +78,8 @@ final class Failover {
         table.print();
         Spread spread = Spread.of(millis);
         Figures.say("all, in the order of the tries, ms: %s", Figures.list(millis));
-        Figures.below("kill -9 of the leader to the next committed write, median", spread.median() / 1e3, 1, "s");
+        Figures.below(
+                fault.command + " of the leader to the next committed write, median", spread.median() / 1e3, 1, "s");
         Figures.below("the same, worst of " + millis.size(), spread.most() / 1e3, 1, "s");
         report.table("summary", "median ms", "worst ms").row(spread.median(), spread.most());
     }
@@ -67,9 +93,14 @@ final class Failover {
         }
         Server leader = group.awaitLeader();
         String name = group.names().get(group.nodes().indexOf(leader));
+        List<Server> survivors =
+                group.nodes().stream().filter(node -> !node.equals(leader)).toList();
         long killed = System.nanoTime();
-        group.cluster().kill(name);
-        List<Server> survivors = group.nodes();
+        if (fault == Fault.KILL) {
+            group.cluster().kill(name);
+        } else {
+            leader.process().signal("STOP");
+        }
         int refused = 0;
         while (!write(survivors.get(refused % survivors.size()))) {
             refused++;
@@ -85,6 +116,9 @@ final class Failover {
                 millis,
                 refused,
                 survivors.get(refused % survivors.size()).name());
+        if (fault == Fault.FREEZE) {
+            group.cluster().kill(name);
+        }
         group.cluster().start(List.of(name));
         return millis;
     }
