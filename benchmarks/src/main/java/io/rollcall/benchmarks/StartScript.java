@@ -49,11 +49,11 @@ public final class StartScript {
             environment.keySet().removeIf(name -> name.startsWith("ROLLCALL") || name.equals("XDG_CACHE_HOME"));
             environment.remove("HOME");
             environment.put("JAVA_HOME", folder.resolve("jdk").toString());
-            // The script leaves out its own collector if it sees another. It would split other flags at spaces.
-            List<String> collectors = more.stream()
-                    .filter(flag -> flag.matches("-XX:\\+Use\\w*GC"))
+            // The script leaves out its collector or compilers if it sees others. It would split other flags at spaces.
+            List<String> choices = more.stream()
+                    .filter(flag -> flag.matches("-XX:(\\+Use\\w*GC|[+-]?Tiered\\S*)"))
                     .toList();
-            environment.put("ROLLCALL_JAVA_OPTS", String.join(" ", collectors));
+            environment.put("ROLLCALL_JAVA_OPTS", String.join(" ", choices));
             TestProcess process = TestProcess.start(program, line -> {});
             int exit = process.awaitEnd(TIMEOUT);
             List<String> printed = process.output().lines().toList();
@@ -61,7 +61,7 @@ public final class StartScript {
             if (exit != 0 || end < 0) {
                 throw new IOException(script + " ended with " + exit + ": " + process.output());
             }
-            List<String> flags = new ArrayList<>(printed.subList(0, end - collectors.size()));
+            List<String> flags = new ArrayList<>(printed.subList(0, end - choices.size()));
             flags.addAll(more);
             return List.copyOf(flags);
         } finally {

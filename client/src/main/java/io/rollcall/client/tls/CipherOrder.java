@@ -6,14 +6,14 @@ import javax.net.ssl.SSLParameters;
 
 /**
  * Makes a server prefer the cipher that its JVM computes fastest. HotSpot's second compiler uses the processor's
- * instructions for AES. Without that compiler, which {@code server/bin/rollcall} turns off on small machines, ChaCha20
- * is four times as fast as AES. Callers that do not know ChaCha20 still get AES.
+ * instructions for AES. Without that compiler, ChaCha20 is four times as fast as AES. Callers that do not know ChaCha20
+ * still get AES.
  */
 public final class CipherOrder {
     private CipherOrder() {}
 
     /** Whether this JVM runs with {@code -XX:TieredStopAtLevel=1}, which HotSpot calls the emulated client. */
-    public static boolean isSecondCompilerOff() {
+    private static boolean isSecondCompilerOff() {
         return System.getProperty("java.vm.info", "").contains("emulated-client");
     }
 

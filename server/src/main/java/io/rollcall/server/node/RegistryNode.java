@@ -1,8 +1,6 @@
 package io.rollcall.server.node;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.client.tls.CipherOrder;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
@@ -25,7 +23,6 @@ import io.rollcall.server.tls.TlsReport;
 import io.rollcall.server.view.IdleRecompressor;
 import io.rollcall.server.watch.DeliveryTracker;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -165,7 +162,6 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             // The node that a warm-up starts has no warm-up itself. It stores nothing, and serves no clients.
             persistence.warnOfFirstWrite();
             readiness.watch(clock);
-            adviseOfCompilers();
         }
         // The first tick sets the start time, so that the time of the start does not count as a pause of the process.
         core.replica().tick();
@@ -179,13 +175,6 @@ public final class RegistryNode implements NodeState, AutoCloseable {
         warnings.start(fileLoop);
         warmUp.start(clock);
         readiness.started();
-    }
-
-    private void adviseOfCompilers() {
-        if (CipherOrder.isSecondCompilerOff()
-                && ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            new CompilerAdvice(clock, system::getProcessCpuTime).start();
-        }
     }
 
     private void tick() {

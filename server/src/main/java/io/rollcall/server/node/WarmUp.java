@@ -2,10 +2,11 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.client.tls.CipherOrder;
 import io.rollcall.server.config.Config;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,15 +38,17 @@ public final class WarmUp implements AutoCloseable {
      * @param registrations in each round, beside one renewal and one read of each kind
      */
     record Load(int rounds, int registrations) {
-        /** The first compiler compiles a method after 200 calls. Further ones have no effect if it is the only one. */
+        /** The first compiler compiles a method after 200 calls. */
         static final Load FIRST_COMPILER = new Load(250, 1);
 
         /** The second compiler needs thousands of calls. Registrations run by far the most code. */
         static final Load BOTH_COMPILERS = new Load(Integer.MAX_VALUE, 6);
 
-        /** {@code server/bin/rollcall} turns the second compiler off on small machines. */
-        private static Load ofThisJvm() {
-            return CipherOrder.isSecondCompilerOff() ? FIRST_COMPILER : BOTH_COMPILERS;
+        /** On small machines, {@code server/bin/rollcall} leaves the second compiler to the requests of real clients. */
+        static Load of(List<String> jvmFlags) {
+            return jvmFlags.contains("-XX:-C1ProfileCalls") || jvmFlags.contains("-XX:TieredStopAtLevel=1")
+                    ? FIRST_COMPILER
+                    : BOTH_COMPILERS;
         }
     }
 
@@ -55,7 +58,7 @@ public final class WarmUp implements AutoCloseable {
 
     /** @param duration the longest time that it takes */
     public WarmUp(Duration duration) {
-        this(duration, Load.ofThisJvm());
+        this(duration, Load.of(ManagementFactory.getRuntimeMXBean().getInputArguments()));
     }
 
     WarmUp(Duration duration, Load load) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A node that warms up before it is ready: how long that takes, and that nothing is left of it. */
@@ -35,6 +36,13 @@ class WarmUpTest {
         try (RunningNode node = new RunningNode(new WarmUp(longest, WarmUp.Load.FIRST_COMPILER))) {
             Eventually.until(() -> node.get("/health/ready").status() == 200);
         }
+    }
+
+    @Test
+    void it_leaves_the_second_compiler_alone_on_a_small_machine() {
+        assertThat(WarmUp.Load.of(List.of("-Xmx1g", "-XX:-C1ProfileCalls"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
+        assertThat(WarmUp.Load.of(List.of("-XX:TieredStopAtLevel=1"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
+        assertThat(WarmUp.Load.of(List.of("-Xmx1g"))).isEqualTo(WarmUp.Load.BOTH_COMPILERS);
     }
 
     @Test
