@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
@@ -37,7 +38,7 @@ final class Dial implements Runnable {
 
     private final CheckTarget target;
     private final Loop loop;
-    private final SSLSocketFactory tls;
+    private final Supplier<SSLSocketFactory> tls;
     private final Consumer<CheckResult> whenDone;
     private final long started;
     private final AtomicBoolean ended = new AtomicBoolean();
@@ -45,7 +46,7 @@ final class Dial implements Runnable {
     private volatile Loop.@Nullable Timer timeout;
     private volatile String timeoutMessage = "it did not accept a connection within ";
 
-    Dial(CheckTarget target, Loop loop, SSLSocketFactory tls, Consumer<CheckResult> whenDone) {
+    Dial(CheckTarget target, Loop loop, Supplier<SSLSocketFactory> tls, Consumer<CheckResult> whenDone) {
         this.target = target;
         this.loop = loop;
         this.tls = tls;
@@ -125,7 +126,7 @@ final class Dial implements Runnable {
 
     private Socket encrypted() throws IOException {
         String name = hasName() ? target.host() : target.address().getHostAddress();
-        SSLSocket encrypted = (SSLSocket) tls.createSocket(socket, name, target.port(), true);
+        SSLSocket encrypted = (SSLSocket) tls.get().createSocket(socket, name, target.port(), true);
         SSLParameters parameters = encrypted.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         if (hasName()) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -15,10 +16,11 @@ import javax.net.ssl.SSLSocketFactory;
 public final class NetworkDialer implements Dialer, AutoCloseable {
     private final Loop loop;
     private final ExecutorService threads;
-    private final SSLSocketFactory tls;
+    private final Supplier<SSLSocketFactory> tls;
     private final Set<Dial> running = ConcurrentHashMap.newKeySet();
 
-    public NetworkDialer(Loop loop, ExecutorService threads, SSLSocketFactory tls) {
+    /** @param tls called for each HTTPS check, so that a node without one never reads the trusted certificates */
+    public NetworkDialer(Loop loop, ExecutorService threads, Supplier<SSLSocketFactory> tls) {
         this.loop = loop;
         this.threads = threads;
         this.tls = tls;

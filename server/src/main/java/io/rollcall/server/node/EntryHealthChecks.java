@@ -36,8 +36,8 @@ final class EntryHealthChecks implements PersistentEntries.Follower, AutoCloseab
 
     EntryHealthChecks(Config config, Replica replica, PersistentStore store, Supplier<Set<String>> ready) {
         int parallel = config.get(Keys.HEALTH_PARALLEL);
-        dialer = new NetworkDialer(loop, PeerHttpClient.threads("health-dials", parallel), (SSLSocketFactory)
-                SSLSocketFactory.getDefault());
+        dialer = new NetworkDialer(loop, PeerHttpClient.threads("health-dials", parallel), () ->
+                (SSLSocketFactory) SSLSocketFactory.getDefault());
         CheckSettings settings = new CheckSettings(
                 config.get(Keys.HEALTH_ENABLED),
                 config.get(Keys.HEALTH_CHECKS),

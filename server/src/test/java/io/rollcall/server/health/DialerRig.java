@@ -37,7 +37,7 @@ final class DialerRig implements AutoCloseable {
                     thread.setDaemon(true);
                     return thread;
                 }),
-                tls.getSocketFactory());
+                tls::getSocketFactory);
     }
 
     /** A dialer with the default trust store of the JVM. */

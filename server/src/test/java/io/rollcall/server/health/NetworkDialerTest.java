@@ -317,9 +317,7 @@ class NetworkDialerTest {
         };
         try (OddServer silent = OddServer.sending("");
                 NetworkDialer dialer = new NetworkDialer(
-                        loop,
-                        Executors.newCachedThreadPool(),
-                        SSLContext.getDefault().getSocketFactory())) {
+                        loop, Executors.newCachedThreadPool(), SSLContext.getDefault()::getSocketFactory)) {
             CompletableFuture<CheckResult> waking = new CompletableFuture<>();
             dialer.dial(http(silent.port(), "/"), waking::complete);
             paused.set(Duration.ofMinutes(1).toNanos());
