@@ -60,6 +60,14 @@ final class Persistence implements AutoCloseable {
         catchUp.start();
     }
 
+    /** Starts a {@link LogWarmUp} once this node has the persistent entries. */
+    void warmUpLater() {
+        Started parts = started;
+        if (parts != null) {
+            parts.catchUp.whenCaughtUp(new LogWarmUp(loop, parts.store::barrier)::start);
+        }
+    }
+
     /** Logs the obstacle that the first persistent write will meet, which may come weeks after the start. */
     void warnOfFirstWrite() {
         Started parts = started;

@@ -173,7 +173,10 @@ public final class RegistryNode implements NodeState, AutoCloseable {
         quiet.start();
         tls.watch(fileLoop);
         warnings.start(fileLoop);
-        warmUp.start(clock);
+        if (warmUp.isWanted()) {
+            warmUp.start(clock, this::mayBeRead);
+            persistence.warmUpLater();
+        }
         readiness.started();
     }
 

@@ -8,18 +8,23 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Loads and compiles most of the code before a node reports that it is ready. It sends the most common client requests to
- * a second node on a free loopback port, which keeps them out of the real registry and its counters.
+ * a second node on a free loopback port, which keeps them out of the real registry and its counters. On a small machine,
+ * reading and copying the registry come first, and the node does not wait for a warm-up that they have delayed.
  */
 public final class WarmUp implements AutoCloseable {
     /** No warm-up: the node is ready at once. */
     public static final WarmUp NONE = new WarmUp(Duration.ZERO);
 
     private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(30);
 
     /** Settings of the second node. Its name is unusual, so that no configured node has it and shares its directory. */
     private static final Map<String, String> SETTINGS = Map.of(
@@ -36,13 +41,14 @@ public final class WarmUp implements AutoCloseable {
      *
      * @param rounds number of rounds, unless the time is over before
      * @param registrations in each round, beside one renewal and one read of each kind
+     * @param yields whether it begins only when the node has its registry, and then runs all rounds
      */
-    record Load(int rounds, int registrations) {
+    record Load(int rounds, int registrations, boolean yields) {
         /** The first compiler compiles a method after 200 calls. */
-        static final Load FIRST_COMPILER = new Load(250, 1);
+        static final Load FIRST_COMPILER = new Load(250, 1, true);
 
         /** The second compiler needs thousands of calls. Registrations run by far the most code. */
-        static final Load BOTH_COMPILERS = new Load(Integer.MAX_VALUE, 6);
+        static final Load BOTH_COMPILERS = new Load(Integer.MAX_VALUE, 6, false);
 
         /** On small machines, {@code server/bin/rollcall} leaves the second compiler to the requests of real clients. */
         static Load of(List<String> jvmFlags) {
@@ -54,9 +60,12 @@ public final class WarmUp implements AutoCloseable {
 
     private final Duration duration;
     private final Load load;
+    /** Whether the node no longer waits for the warm-up. */
     private volatile boolean over;
 
-    /** @param duration the longest time that it takes */
+    private volatile boolean closed;
+
+    /** @param duration the longest time that the node waits for it */
     public WarmUp(Duration duration) {
         this(duration, Load.of(ManagementFactory.getRuntimeMXBean().getInputArguments()));
     }
@@ -67,13 +76,29 @@ public final class WarmUp implements AutoCloseable {
         this.over = duration.isZero();
     }
 
-    /** @param clock loop that ends the warm-up on time, even if one of its requests is stuck */
-    void start(Loop clock) {
-        if (over) {
-            return;
+    boolean isWanted() {
+        return !duration.isZero();
+    }
+
+    /**
+     * @param clock loop that ends the node's wait on time, even if a request of the warm-up is stuck
+     * @param hasRegistry whether the node has read its log and copied its peers' instances
+     */
+    void start(Loop clock, BooleanSupplier hasRegistry) {
+        clock.after(duration, () -> over = true);
+        beginInTurn(clock, hasRegistry);
+    }
+
+    private void beginInTurn(Loop clock, BooleanSupplier hasRegistry) {
+        if (load.yields && !hasRegistry.getAsBoolean()) {
+            clock.after(POLL_INTERVAL, () -> beginInTurn(clock, hasRegistry));
+        } else if (!closed) {
+            begin();
         }
+    }
+
+    private void begin() {
         ThreadLoop loop = new ThreadLoop("warm-up");
-        clock.after(duration, this::close);
         loop.execute(() -> {
             try {
                 run();
@@ -87,18 +112,22 @@ public final class WarmUp implements AutoCloseable {
     private void run() {
         try (RegistryNode node = new RegistryNode(Config.of(SETTINGS))) {
             node.start();
-            try (WarmUpClient client = new WarmUpClient(node.port(), duration)) {
+            try (WarmUpClient client = new WarmUpClient(node.port(), ANSWER_TIMEOUT)) {
                 int answered = 0;
-                for (int i = 0; i < load.rounds && !over; i++) {
+                for (int i = 0; i < load.rounds && goesOn(); i++) {
                     answered += client.sendRound(load.registrations);
                 }
                 log.debug("warmed up with {} requests", answered);
             }
         } catch (IOException | RuntimeException failed) {
-            if (!over) {
+            if (goesOn()) {
                 log.warn("could not warm up, so the first requests take longer: {}", failed.toString());
             }
         }
+    }
+
+    private boolean goesOn() {
+        return !closed && (load.yields || !over);
     }
 
     boolean isOver() {
@@ -108,6 +137,7 @@ public final class WarmUp implements AutoCloseable {
     /** Ends the warm-up soon, without waiting for it. */
     @Override
     public void close() {
+        closed = true;
         over = true;
     }
 }

@@ -27,7 +27,11 @@ public class RunningNode implements HttpTarget, AutoCloseable {
 
     /** Starts a node with a warm-up of its own. */
     RunningNode(WarmUp warmUp) {
-        this(new RegistryNode(config(Map.of()), warmUp));
+        this(warmUp, Map.of());
+    }
+
+    RunningNode(WarmUp warmUp, Map<String, String> settings) {
+        this(new RegistryNode(config(settings), warmUp));
     }
 
     private RunningNode(RegistryNode node) {

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node that warms up before it is ready: how long that takes, and that nothing is left of it. */
 class WarmUpTest {
+    private static final String ENTRY = "{\"instance\":{\"hostName\":\"db\",\"ipAddr\":\"127.0.0.1\"}}";
+
     private static boolean warmsUp() {
         return Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> thread.getName().equals("warm-up"));
@@ -43,6 +49,41 @@ class WarmUpTest {
         assertThat(WarmUp.Load.of(List.of("-Xmx1g", "-XX:-C1ProfileCalls"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
         assertThat(WarmUp.Load.of(List.of("-XX:TieredStopAtLevel=1"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
         assertThat(WarmUp.Load.of(List.of("-Xmx1g"))).isEqualTo(WarmUp.Load.BOTH_COMPILERS);
+    }
+
+    @Test
+    void on_a_small_machine_it_waits_for_the_registry_and_the_node_does_not_wait_for_it() {
+        ManualLoop clock = new ManualLoop();
+        AtomicBoolean hasRegistry = new AtomicBoolean();
+        Eventually.until(() -> !warmsUp());
+        try (WarmUp warmUp = new WarmUp(Duration.ofSeconds(2), WarmUp.Load.FIRST_COMPILER)) {
+            warmUp.start(clock, hasRegistry::get);
+
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(warmUp.isOver()).isFalse();
+            clock.advance(Duration.ofSeconds(5));
+            assertThat(warmUp.isOver()).isTrue();
+            assertThat(warmsUp()).isFalse();
+
+            hasRegistry.set(true);
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(warmsUp()).isTrue();
+        }
+        Eventually.until(() -> !warmsUp());
+    }
+
+    @Test
+    void a_node_with_a_log_writes_empty_entries_that_change_nothing(@TempDir Path data) {
+        Map<String, String> settings = RunningNode.settings("name=a", "data-dir=" + data);
+        try (RunningNode first = new RunningNode(settings)) {
+            first.putJson("/api/v1/instances/DB/one?ephemeral=false", ENTRY).expect(200);
+        }
+        try (RunningNode node = new RunningNode(new WarmUp(Duration.ofMillis(1)), settings)) {
+            Eventually.until(
+                    () -> node.get("/api/v1/raft").json().at("/counts/barriers").asInt() > LogWarmUp.BARRIERS);
+
+            assertThat(node.get("/api/v1/raft").json().at("/seq").asInt()).isEqualTo(1);
+        }
     }
 
     @Test
