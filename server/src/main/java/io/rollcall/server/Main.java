@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +18,18 @@ public final class Main {
 
     public static void main(String[] arguments) {
         JdkDns.forgetSoon();
+        enableCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
         System.exit(run(System.getenv(), writer(System.out), writer(System.err), arguments));
+    }
+
+    /**
+     * With one or two processors, Java 17 does without its common pool, and its HTTP client starts a thread for each answer
+     * of a peer. Must run before the first use of that pool.
+     */
+    static void enableCommonPool(Properties system, int processors) {
+        if (processors <= 2) {
+            system.putIfAbsent("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
+        }
     }
 
     private static PrintWriter writer(OutputStream stream) {
@@ -30,6 +42,6 @@ public final class Main {
         Console console = new Console(out, err, InstantSource.system(), System::nanoTime, duration -> {
             var unused = never.await(duration.toNanos(), TimeUnit.NANOSECONDS);
         });
-        return new Commands(environment).run(console, arguments);
+        return Commands.neededFor(environment, arguments).run(console, arguments);
     }
 }

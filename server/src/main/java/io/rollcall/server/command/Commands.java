@@ -58,12 +58,31 @@ public final class Commands {
     private final CommandLine rollcall;
 
     public Commands(Map<String, String> environment) {
+        this(environment, false);
+    }
+
+    /** The commands that these arguments may need. Describing all would delay the start of a node. */
+    public static Commands neededFor(Map<String, String> environment, String... arguments) {
+        return new Commands(environment, arguments.length == 0 || arguments[0].equals("serve"));
+    }
+
+    private Commands(Map<String, String> environment, boolean isServe) {
         CommandSpec spec = GivenSettings.command("rollcall", "", Set.of());
         spec.usageMessage()
                 .sectionKeys(List.of(UsageMessageSpec.SECTION_KEY_HEADER))
                 .header(OVERVIEW.split("\n", -1));
         serve = new ServeCommand(environment);
-        for (Command command : List.of(
+        for (Command command : isServe ? List.of(serve) : all(environment)) {
+            CommandSpec each = command.spec();
+            describeExitCodes(each);
+            commands.put(each.name(), command);
+            spec.addSubcommand(each.name(), each);
+        }
+        rollcall = new CommandLine(spec).setExpandAtFiles(false);
+    }
+
+    private List<Command> all(Map<String, String> environment) {
+        return List.of(
                 serve,
                 new DemoCommand(environment),
                 new DemoNodeCommand(environment),
@@ -85,13 +104,7 @@ public final class Commands {
                 new RaftCommand(),
                 new SnapshotCommand(),
                 new CompletionCommand(),
-                new HelpCommand())) {
-            CommandSpec each = command.spec();
-            describeExitCodes(each);
-            commands.put(each.name(), command);
-            spec.addSubcommand(each.name(), each);
-        }
-        rollcall = new CommandLine(spec).setExpandAtFiles(false);
+                new HelpCommand());
     }
 
     /** Adds the exit codes of a command that neither asks a node nor has codes of its own. */
