@@ -104,7 +104,7 @@ class StartScriptTest {
     }
 
     @Test
-    void one_or_two_processors_get_compilers_without_profiles() throws Exception {
+    void one_or_two_processors_get_cheaper_compilers() throws Exception {
         assertThat(startedWith("8", "max 100000")).isFalse();
         assertThat(startedWith("2", "max 100000")).isTrue();
         assertThat(startedWith("2", "")).as("without control groups").isTrue();
@@ -118,9 +118,9 @@ class StartScriptTest {
         assertThat(startedWith("8", "200000\n100000")).as("a quota, version 1").isTrue();
     }
 
-    /** Whether the script turns the profiles off, if the machine says this about its processors. */
+    /** Whether the script selects the cheaper compilers, if the machine says this about its processors. */
     private boolean startedWith(String processors, String quota) throws IOException {
-        return startedOn(processors, quota).contains("-XX:-C1ProfileCalls");
+        return startedOn(processors, quota).contains("-XX:-C1ProfileBranches");
     }
 
     @Test
@@ -146,7 +146,7 @@ class StartScriptTest {
     void the_java_of_this_test_starts_with_the_compiler_flags() throws Exception {
         List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("java")));
         started(System.getProperty("java.version"), Map.of("PATH", machine("2", ""))).stream()
-                .filter(flag -> flag.matches("-XX:.*(Diagnostic|Profile|Tier).*"))
+                .filter(flag -> flag.matches("-XX:.*(Diagnostic|Profile|Tier|Inline|Loop|Escape).*"))
                 .forEach(command::add);
         command.add("-version");
 

@@ -52,7 +52,7 @@ public final class WarmUp implements AutoCloseable {
 
         /** On small machines, {@code server/bin/rollcall} leaves the second compiler to the requests of real clients. */
         static Load of(List<String> jvmFlags) {
-            return jvmFlags.contains("-XX:-C1ProfileCalls") || jvmFlags.contains("-XX:TieredStopAtLevel=1")
+            return jvmFlags.contains("-XX:-C1ProfileBranches") || jvmFlags.contains("-XX:TieredStopAtLevel=1")
                     ? FIRST_COMPILER
                     : BOTH_COMPILERS;
         }
