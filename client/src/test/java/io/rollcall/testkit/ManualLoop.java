@@ -4,18 +4,19 @@ import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Timer;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * A loop with virtual time. Tasks and timers run only when a test calls {@link #settle} or {@link #advance}, timers in
  * the order of their time. Also provides the time of day, which a test can set independently.
+ * Only {@link #execute} may be called by other threads.
  */
 public final class ManualLoop implements Loop, InstantSource {
-    private final Queue<Runnable> tasks = new ArrayDeque<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final PriorityQueue<Waiting> timers =
             new PriorityQueue<>(Comparator.comparingLong(Waiting::atNanos).thenComparingLong(Waiting::number));
     private long nanos = 5_000_000_000L;

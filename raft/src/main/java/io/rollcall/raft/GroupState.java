@@ -119,7 +119,7 @@ final class GroupState {
         return server.getDivision(id).getRaftConf().getLogEntryIndex();
     }
 
-    /** How long this follower has not heard of its leader; zero while it works on a request of the leader. */
+    /** Time since this follower received the last message from its leader; zero while it works on one. */
     Duration leaderSilence() {
         return division()
                 .map(one -> one.getInfo().getRoleInfoProto().getFollowerInfo())

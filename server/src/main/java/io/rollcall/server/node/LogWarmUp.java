@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Writes empty entries to the Raft log after a start, until the JVM has compiled the way of an entry. Persistent writes
- * are rare, so that code would otherwise be interpreted for hours. The entries change nothing, and nobody waits for them.
+ * Writes empty entries to the Raft log after a start, until the JVM has compiled the code that commits an entry.
+ * Persistent writes are rare, so that code would otherwise be interpreted for hours. The entries change nothing, and the
+ * node is ready without them.
  */
 final class LogWarmUp {
     /** The JVM compiles a method after 256 calls at the latest. */
