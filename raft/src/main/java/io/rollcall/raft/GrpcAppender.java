@@ -9,9 +9,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 
-/** Sends the log to a follower of an older release, on the thread of an {@link EntryAppender}. */
+/** Sends the log to a follower of an older release, on the thread of the {@link EntryAppender} that creates it. */
 final class GrpcAppender extends GrpcLogAppender {
     private final MemberLink link;
+    private final Thread sender = Thread.currentThread();
 
     GrpcAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, MemberLink link) {
         super(server, leader, follower);
@@ -28,9 +29,13 @@ final class GrpcAppender extends GrpcLogAppender {
         }
     }
 
+    /**
+     * Only the sending thread learns that the follower is no longer of an older release. It may be waiting for a stream
+     * that has failed, and the engine ends that wait only if gRPC's threads find this appender running.
+     */
     @Override
     public boolean isRunning() {
-        // Not yet set while the constructor of the engine's class runs.
-        return super.isRunning() && (link == null || link.isOlder());
+        // The fields are null while the constructor of the engine's class runs.
+        return super.isRunning() && (!Thread.currentThread().equals(sender) || link.isOlder());
     }
 }
