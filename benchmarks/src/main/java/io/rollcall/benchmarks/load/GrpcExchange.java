@@ -101,7 +101,14 @@ final class GrpcExchange extends Exchange {
             case GrpcFrames.PING -> acknowledge(kind, flags, content);
             case GrpcFrames.WINDOW_UPDATE ->
                 window += ofConnection ? ByteBuffer.wrap(content).getInt() : 0;
-            case GrpcFrames.RESET, GrpcFrames.GO_AWAY ->
+            case GrpcFrames.RESET -> {
+                // A server may reset a stream without an error after its complete answer (RFC 9113, section 8.1).
+                int code = ByteBuffer.wrap(content).getInt();
+                if (code != 0) {
+                    throw new IOException("the server aborted " + request.name() + " with the error code " + code);
+                }
+            }
+            case GrpcFrames.GO_AWAY ->
                 throw new IOException("the server aborted " + request.name() + " with a frame of type " + kind);
             default -> {}
         }

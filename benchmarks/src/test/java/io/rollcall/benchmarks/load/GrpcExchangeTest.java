@@ -32,6 +32,9 @@ class GrpcExchangeTest {
 
     private volatile boolean refuses;
 
+    /** The error code of a reset after each answer; negative for no reset. */
+    private volatile int reset = -1;
+
     GrpcExchangeTest() throws IOException {}
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -79,6 +82,9 @@ class GrpcExchangeTest {
             out.write(data, 4, data.length - 4);
         }
         out.write(of(stream, GrpcFrames.frame(GrpcFrames.HEADERS, 5, new byte[0])));
+        if (reset >= 0) {
+            out.write(of(stream, GrpcFrames.frame(GrpcFrames.RESET, 0, new byte[] {0, 0, 0, (byte) reset})));
+        }
     }
 
     private static byte[] of(int stream, byte[] frame) {
@@ -132,6 +138,17 @@ class GrpcExchangeTest {
 
         try (Load load = load()) {
             assertThatThrownBy(() -> load.some(1)).hasMessageContaining("put was answered by an error");
+        }
+    }
+
+    @Test
+    void a_reset_is_a_failure_only_with_an_error_code() throws IOException {
+        try (Load load = load()) {
+            reset = 0;
+            load.some(3);
+
+            reset = 2;
+            assertThatThrownBy(() -> load.some(3)).hasMessageContaining("put with the error code 2");
         }
     }
 
