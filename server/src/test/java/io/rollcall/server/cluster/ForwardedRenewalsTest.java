@@ -45,6 +45,7 @@ class ForwardedRenewalsTest {
     private OddCluster nodes;
 
     private Map<String, Long> before = Map.of();
+    private long failuresBefore;
     private int tests;
     private String id = "";
 
@@ -59,6 +60,7 @@ class ForwardedRenewalsTest {
         nodes.signing.messages.clear();
         nodes.settle();
         before = nodes.counters();
+        failuresBefore = nodes.failures(PeerRequest.Kind.FORWARD);
         id = "shop-" + ++tests;
     }
 
@@ -75,6 +77,14 @@ class ForwardedRenewalsTest {
         } else {
             assertThat(counted).containsEntry(name, times);
         }
+    }
+
+    /**
+     * Waits until node n reports the failed request. Its report is up to a second old, and would otherwise show the next
+     * test a link as up that is down.
+     */
+    private void awaitFailure() {
+        Eventually.until("the request has failed", () -> nodes.failures(PeerRequest.Kind.FORWARD) > failuresBefore);
     }
 
     private void answers(ResponseDefinitionBuilder answer) {
@@ -214,6 +224,7 @@ class ForwardedRenewalsTest {
 
         assertTakenOver(id, "first");
         assertCounted("takeover.unanswered", 1);
+        awaitFailure();
     }
 
     @ParameterizedTest
@@ -228,5 +239,6 @@ class ForwardedRenewalsTest {
         assertTakenOver(id, "first");
         assertCounted("takeover.unanswered", 1);
         assertCounted("forward.renewed", 0);
+        awaitFailure();
     }
 }

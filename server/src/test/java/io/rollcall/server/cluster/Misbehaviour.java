@@ -33,7 +33,11 @@ enum Misbehaviour {
             case EMPTY -> aResponse().withFault(Fault.EMPTY_RESPONSE);
             case TRUNCATED -> aResponse().withFault(Fault.MALFORMED_RESPONSE_CHUNK);
             case NO_HTTP -> aResponse().withFault(Fault.RANDOM_DATA_THEN_CLOSE);
-            case OVER_LONG -> aResponse().withBody(new byte[HttpPeerTransport.MAX_ANSWER_BYTES + 1]);
+            // Only announced: WireMock copies a real body of this size many times, and the garbage collector then
+            // stops the nodes for longer than their time-outs.
+            case OVER_LONG ->
+                DRIPPING.answer()
+                        .withHeader("Content-Length", Integer.toString(HttpPeerTransport.MAX_ANSWER_BYTES + 1));
             case NO_BODY -> aResponse().withBody(new byte[0]);
             case GARBAGE -> aResponse().withBody("\u0000\u0001 no message".getBytes(StandardCharsets.UTF_8));
             case UNSIGNED -> aResponse().withBody("yes").withTransformerParameter(SigningPeer.UNSIGNED, true);

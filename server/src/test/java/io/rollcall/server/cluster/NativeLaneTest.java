@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +73,7 @@ class NativeLaneTest {
     void no_write_is_lost_the_queue_is_bounded_and_the_healthy_peer_stays_fast(Misbehaviour misbehaviour) {
         String id = misbehaviour.name().toLowerCase(Locale.ROOT);
         nodes.mock.stubFor(post(urlEqualTo(BATCH)).willReturn(misbehaviour.answer()));
-        long failuresBefore = batchFailures();
+        long failuresBefore = nodes.failures(PeerRequest.Kind.BATCH);
         for (int i = 0; i < 500; i++) {
             nodes.registerAtNode(id, DIRTY + i, "write " + i);
         }
@@ -83,7 +84,7 @@ class NativeLaneTest {
         nodes.awaitSaid(nodes.healthy, id, "write 499");
         nodes.awaitSaid(nodes.healthy, id + "-19", "first");
 
-        Eventually.until(() -> batchFailures() > failuresBefore);
+        Eventually.until(() -> nodes.failures(PeerRequest.Kind.BATCH) > failuresBefore);
         JsonNode link = nodes.oddLink();
         assertThat(link.path("queued").asInt()).as("%s", link).isLessThan(100);
 
@@ -113,10 +114,6 @@ class NativeLaneTest {
         long bytes = nodes.bytesOfThePair();
         double seconds = (System.nanoTime() - before) / 1e9;
         assertThat(bytes / seconds).as("bytes a second, HTTP headers included").isBetween(500.0, 4_000.0);
-    }
-
-    private long batchFailures() {
-        return nodes.oddLink().path("traffic").path("batch").path("failures").asLong();
     }
 
     @Test

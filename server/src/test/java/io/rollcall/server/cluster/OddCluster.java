@@ -160,6 +160,11 @@ final class OddCluster implements AutoCloseable {
         throw new AssertionError("the odd node is no peer of n");
     }
 
+    /** Returns the number of failed requests from node n to the odd node. */
+    long failures(PeerRequest.Kind kind) {
+        return oddLink().path("traffic").path(kind.path()).path("failures").asLong();
+    }
+
     static RegisteredInstance instance(String id, long dirty, String said) {
         Instance instance = Instances.up("SHOP", id)
                 .withLease(new LeaseTerms(30, 90))
