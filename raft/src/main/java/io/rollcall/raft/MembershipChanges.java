@@ -10,6 +10,11 @@ import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 
 /**
  * Changes the members or the leader at an operator's request, one change at a time. A change blocks its loop until the
@@ -86,7 +91,7 @@ final class MembershipChanges {
         try {
             return change.apply(running, leader.get());
         } catch (IOException | RuntimeException failed) {
-            return new MembershipResult.Refused(String.valueOf(failed.getMessage()));
+            return refused(failed);
         }
     }
 
@@ -97,8 +102,24 @@ final class MembershipChanges {
     }
 
     private static MembershipResult result(RaftClientReply reply, List<RaftPeer> members) {
-        return reply.isSuccess()
-                ? new MembershipResult.Done(Peers.ids(members))
-                : new MembershipResult.Refused(String.valueOf(reply.getException()));
+        return reply.isSuccess() ? new MembershipResult.Done(Peers.ids(members)) : refused(reply.getException());
+    }
+
+    /** The engine's own messages name its classes, and not what an operator can do. */
+    static MembershipResult refused(Exception failure) {
+        String why;
+        if (failure instanceof NotLeaderException
+                || failure instanceof LeaderNotReadyException
+                || failure instanceof LeaderSteppingDownException) {
+            why = "the leader changed meanwhile; repeat the command unless 'rollcall raft status' shows the change";
+        } else if (failure instanceof ReconfigurationTimeoutException) {
+            why =
+                    "the new member did not catch up in time; check that it runs, and that the leader reaches its address";
+        } else if (failure instanceof ReconfigurationInProgressException) {
+            why = "another change of the members is in progress; repeat the command when it has ended";
+        } else {
+            why = String.valueOf(failure.getMessage());
+        }
+        return new MembershipResult.Refused(why);
     }
 }
