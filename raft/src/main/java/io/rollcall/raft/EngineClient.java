@@ -12,7 +12,6 @@ import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -37,6 +36,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the members of the group: to this member's own engine directly, and to the others over the network.
@@ -118,7 +118,7 @@ final class EngineClient {
 
     /** Makes this follower ask for votes now. Its leader would send the same request to hand over. */
     void startElection(RaftPeerId leader) throws IOException {
-        TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
+        TermIndex last = lastEntry();
         if (last != null) {
             server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                     .setServerRequest(serverRequest(leader, self))
@@ -134,15 +134,19 @@ final class EngineClient {
                     .setServerRequest(serverRequest(self, voter))
                     .setCandidateTerm(term)
                     .setPreVote(true);
-            TermIndex last = server.getDivision(group).getRaftLog().getLastEntryTermIndex();
+            TermIndex last = lastEntry();
             if (last != null) {
                 request.setCandidateLastEntry(last.toProto());
             }
-            return MemberRpc.call(rpc.link(voter), MemberCall.VOTE, request.build(), RequestVoteReplyProto::parseFrom)
+            return rpc.preVote(voter, request.build())
                     .thenApply(reply -> reply.getServerReply().getSuccess() && reply.getTerm() <= term);
         } catch (IOException | RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
         }
+    }
+
+    private @Nullable TermIndex lastEntry() throws IOException {
+        return server.getDivision(group).getRaftLog().getLastEntryTermIndex();
     }
 
     private RaftRpcRequestProto.Builder serverRequest(RaftPeerId from, RaftPeerId to) {

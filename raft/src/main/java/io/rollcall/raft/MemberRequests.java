@@ -169,7 +169,7 @@ final class MemberRequests implements LinkPort.Requests {
     }
 
     private static void fail(Answer answer, Throwable failure) {
-        IOException cause = MemberRpc.failure(failure);
+        IOException cause = MemberAnswers.failure(failure);
         answer.fail((cause instanceof ServerNotReadyException ? NOT_READY : "") + cause.getMessage());
     }
 }

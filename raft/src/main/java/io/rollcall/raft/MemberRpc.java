@@ -1,6 +1,6 @@
 package io.rollcall.raft;
 
-import io.rollcall.raft.link.FailedRequestException;
+import io.rollcall.raft.MemberAnswers.Decoder;
 import io.rollcall.raft.link.LinkPort;
 import io.rollcall.raft.link.LinkThreads;
 import io.rollcall.raft.link.MemberLink;
@@ -13,12 +13,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -36,8 +32,6 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
-import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
@@ -156,27 +150,17 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         if (link.isOlder()) {
             return older.client().sendRequestAsyncUnordered(request);
         }
-        return call(
+        return MemberAnswers.call(
                 link,
                 MemberCall.WRITE,
                 ClientProtoUtils.toRaftClientRequestProto(request),
                 bytes -> ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes)));
     }
 
-    /** Reads an answer. */
-    @FunctionalInterface
-    interface Decoder<T> {
-        T read(byte[] bytes) throws IOException;
-    }
-
-    static <T> CompletableFuture<T> call(MemberLink link, MemberCall call, MessageLite request, Decoder<T> answer) {
-        return link.request(call.kind(), request.toByteArray()).thenApply(bytes -> {
-            try {
-                return answer.read(bytes);
-            } catch (IOException unreadable) {
-                throw new CompletionException(unreadable);
-            }
-        });
+    /** Sends a pre-vote. It fails for a member of an older release, whose engine then finds a silent leader itself. */
+    CompletableFuture<RequestVoteReplyProto> preVote(RaftPeerId to, RequestVoteRequestProto request)
+            throws IOException {
+        return MemberAnswers.call(link(to), MemberCall.VOTE, request, RequestVoteReplyProto::parseFrom);
     }
 
     /** A request to a member of an older release. */
@@ -194,7 +178,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
             return older.send();
         }
         try {
-            return await(call(link, call, request, answer), within);
+            return MemberAnswers.await(MemberAnswers.call(link, call, request, answer), within);
         } catch (OlderMemberException found) {
             return older.send();
         }
@@ -211,33 +195,6 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
             throw new IOException("the member " + request.getServerId() + " refuses without a reason");
         }
         return reply;
-    }
-
-    private static <T> T await(CompletableFuture<T> answer, Duration within) throws IOException {
-        try {
-            return answer.get(within.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            throw new TimeoutIOException("no answer in time", late);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
-        } catch (ExecutionException failed) {
-            throw failure(failed);
-        }
-    }
-
-    /** The reason for a failed request, with the type that callers distinguish. */
-    static IOException failure(Throwable failed) {
-        Throwable cause = failed;
-        while ((cause instanceof ExecutionException || cause instanceof CompletionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof FailedRequestException && message.startsWith(MemberRequests.NOT_READY)) {
-            return new ServerNotReadyException(message.substring(MemberRequests.NOT_READY.length()));
-        }
-        return cause instanceof IOException known ? known : new IOException(message, cause);
     }
 
     private <T> T askServer(
@@ -271,8 +228,9 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         RaftPeerId to = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
         // A part of a snapshot has to be written to the other member's disk.
-        return await(
-                call(link(to), MemberCall.INSTALL_SNAPSHOT, request, InstallSnapshotReplyProto::parseFrom),
+        return MemberAnswers.await(
+                MemberAnswers.call(
+                        link(to), MemberCall.INSTALL_SNAPSHOT, request, InstallSnapshotReplyProto::parseFrom),
                 Duration.ofSeconds(30));
     }
 
@@ -296,7 +254,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         MemberLink link = link(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
         return link.isOlder()
                 ? older.server().async().readIndexAsync(request)
-                : call(link, MemberCall.READ_INDEX, request, ReadIndexReplyProto::parseFrom);
+                : MemberAnswers.call(link, MemberCall.READ_INDEX, request, ReadIndexReplyProto::parseFrom);
     }
 
     /** Ends the connection to a member, which may be dead. Blocks for seconds if that member is of an older release. */

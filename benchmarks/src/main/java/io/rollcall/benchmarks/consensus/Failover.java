@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Kills or freezes the leader during writes and measures the time until another node commits one. The writer alternates between
- * the two remaining nodes and pauses for a few milliseconds after each refusal. At the end, all nodes must have every
- * acknowledged write.
+ * Kills or freezes the leader during writes and measures the time until another node commits one. The writer alternates
+ * between the two remaining nodes and pauses for a few milliseconds after each refusal. At the end, all nodes must have
+ * every acknowledged write.
  */
 final class Failover {
     private static final Duration RETRY_DELAY = Duration.ofMillis(5);

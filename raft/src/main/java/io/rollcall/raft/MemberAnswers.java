@@ -1,0 +1,62 @@
+package io.rollcall.raft;
+
+import io.rollcall.raft.link.FailedRequestException;
+import io.rollcall.raft.link.MemberLink;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+
+/** Reads the answers of other members, and gives their failures the types that the engine expects. Stateless. */
+final class MemberAnswers {
+    private MemberAnswers() {}
+
+    /** Reads an answer. */
+    @FunctionalInterface
+    interface Decoder<T> {
+        T read(byte[] bytes) throws IOException;
+    }
+
+    static <T> CompletableFuture<T> call(MemberLink link, MemberCall call, MessageLite request, Decoder<T> answer) {
+        return link.request(call.kind(), request.toByteArray()).thenApply(bytes -> {
+            try {
+                return answer.read(bytes);
+            } catch (IOException unreadable) {
+                throw new CompletionException(unreadable);
+            }
+        });
+    }
+
+    static <T> T await(CompletableFuture<T> answer, Duration within) throws IOException {
+        try {
+            return answer.get(within.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            throw new TimeoutIOException("no answer in time", late);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", interrupted);
+        } catch (ExecutionException failed) {
+            throw failure(failed);
+        }
+    }
+
+    /** The reason for a failed request, with the type that callers distinguish. */
+    static IOException failure(Throwable failed) {
+        Throwable cause = failed;
+        while ((cause instanceof ExecutionException || cause instanceof CompletionException)
+                && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof FailedRequestException && message.startsWith(MemberRequests.NOT_READY)) {
+            return new ServerNotReadyException(message.substring(MemberRequests.NOT_READY.length()));
+        }
+        return cause instanceof IOException known ? known : new IOException(message, cause);
+    }
+}
