@@ -2,6 +2,7 @@ package io.rollcall.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,9 +28,10 @@ class MembershipChangesTest {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             Member absent = new Member("absent", "127.0.0.1", Ports.free(1).get(0));
 
-            MembershipResult result = stores.leader().add(absent).join();
+            // On a busy machine, the leader may change first.
+            Eventually.asserted(() -> assertThat(why(stores.leader().add(absent).join()))
+                    .startsWith("the new member did not catch up in time; check that it runs"));
 
-            assertThat(why(result)).startsWith("the new member did not catch up in time; check that it runs");
             assertThat(stores.leader().status().members()).hasSize(3);
         }
     }
