@@ -37,16 +37,6 @@ class StartScriptTest {
     }
 
     @Test
-    void given_compilers_replace_those_of_the_script() throws Exception {
-        Path release = Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
-
-        List<String> flags =
-                StartScript.flags(Path.of("../server/bin/rollcall"), release, List.of("-XX:TieredStopAtLevel=4"));
-
-        assertThat(flags).filteredOn(flag -> flag.contains("Tier")).containsExactly("-XX:TieredStopAtLevel=4");
-    }
-
-    @Test
     void a_script_that_fails_is_reported_with_its_message() throws Exception {
         Path release = Files.createFile(folder.resolve("release"));
         Path script = Files.writeString(folder.resolve("script"), "echo no Java found; exit 2");

@@ -104,82 +104,20 @@ class StartScriptTest {
     }
 
     @Test
-    void one_or_two_processors_get_cheaper_compilers() throws Exception {
-        assertThat(startedWith("8", "max 100000")).isFalse();
-        assertThat(startedWith("2", "max 100000")).isTrue();
-        assertThat(startedWith("2", "")).as("without control groups").isTrue();
-        assertThat(startedWith("8", "150000 100000"))
-                .as("a container with 1.5 of 8 processors")
-                .isTrue();
-        assertThat(startedWith("8", "250000 100000"))
-                .as("the JVM counts 2.5 processors as 3")
-                .isFalse();
-        assertThat(startedWith("8", "-1\n100000")).as("no quota, version 1").isFalse();
-        assertThat(startedWith("8", "200000\n100000")).as("a quota, version 1").isTrue();
-    }
-
-    /** Whether the script selects the cheaper compilers, if the machine says this about its processors. */
-    private boolean startedWith(String processors, String quota) throws IOException {
-        return startedOn(processors, quota).contains("-XX:-C1ProfileBranches");
-    }
-
-    @Test
-    void the_compilers_of_the_user_replace_those_of_the_script() throws Exception {
-        for (String choice : List.of("-XX:TieredStopAtLevel=4", "-XX:TieredStopAtLevel=1", "-XX:-TieredCompilation")) {
-            Map<String, String> environment = Map.of("PATH", machine("2", ""), "ROLLCALL_JAVA_OPTS", choice);
-
-            assertThat(started("17.0.15", environment))
-                    .filteredOn(flag -> flag.contains("Tier") || flag.contains("Profile"))
-                    .containsExactly(choice);
-        }
-    }
-
-    @Test
-    void a_later_java_gets_no_diagnostic_flags() throws Exception {
-        Map<String, String> small = Map.of("PATH", machine("2", ""));
-
-        assertThat(started("25.0.1", small)).contains("-XX:+UnlockDiagnosticVMOptions");
-        assertThat(started("26", small)).noneMatch(flag -> flag.contains("Diagnostic") || flag.contains("Profile"));
-    }
-
-    @Test
-    void the_java_of_this_test_starts_with_the_compiler_flags() throws Exception {
-        List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("java")));
-        started(System.getProperty("java.version"), Map.of("PATH", machine("2", ""))).stream()
-                .filter(flag -> flag.matches("-XX:.*(Diagnostic|Profile|Tier|Inline|Loop|Escape).*"))
-                .forEach(command::add);
-        command.add("-version");
-
-        assertThat(TestProcess.run(Duration.ofMinutes(1), command))
-                .contains("mixed mode")
-                .doesNotContainIgnoringCase("warning");
-    }
-
-    @Test
     void a_node_asks_for_large_pages_where_the_kernel_has_them() throws Exception {
         String option = "-XX:+UseTransparentHugePages";
-        assertThat(startedOn("8", "always [madvise] never")).contains(option);
-        assertThat(startedOn("8", "[always] madvise never")).contains(option);
-        assertThat(startedOn("8", "always madvise [never]")).doesNotContain(option);
-        assertThat(startedOn("8", "")).as("no such file").doesNotContain(option);
+        assertThat(startedOn("always [madvise] never")).contains(option);
+        assertThat(startedOn("[always] madvise never")).contains(option);
+        assertThat(startedOn("always madvise [never]")).doesNotContain(option);
+        assertThat(startedOn("")).as("no such file").doesNotContain(option);
     }
 
-    /** Returns the JVM flags on a machine with these processors, whose system files all have the same content. */
-    private List<String> startedOn(String processors, String file) throws IOException {
-        return started("17.0.15", Map.of("PATH", machine(processors, file)));
-    }
-
-    /** Returns a {@code PATH} whose commands describe such a machine. */
-    private String machine(String processors, String file) throws IOException {
+    /** Returns the JVM flags on a machine whose system files all have this content. */
+    private List<String> startedOn(String file) throws IOException {
         Path tools = Files.createDirectories(folder.resolve("tools"));
-        command(tools, "nproc", processors);
-        command(tools, "cat", file);
-        return tools + ":" + System.getenv("PATH");
-    }
-
-    private static void command(Path folder, String name, String output) throws IOException {
-        Path command = Files.writeString(folder.resolve(name), "#!/bin/sh\nprintf '%s\\n' '" + output + "'\n");
-        assertThat(command.toFile().setExecutable(true)).isTrue();
+        Path cat = Files.writeString(tools.resolve("cat"), "#!/bin/sh\nprintf '%s\\n' '" + file + "'\n");
+        assertThat(cat.toFile().setExecutable(true)).isTrue();
+        return started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH")));
     }
 
     @Test

@@ -50,11 +50,8 @@ public final class WarmUp implements AutoCloseable {
         /** The second compiler needs thousands of calls. Registrations run by far the most code. */
         static final Load BOTH_COMPILERS = new Load(Integer.MAX_VALUE, 6, false);
 
-        /** On small machines, {@code server/bin/rollcall} turns the profile of branches off. */
         static Load of(List<String> jvmFlags) {
-            return jvmFlags.contains("-XX:-C1ProfileBranches") || jvmFlags.contains("-XX:TieredStopAtLevel=1")
-                    ? FIRST_COMPILER
-                    : BOTH_COMPILERS;
+            return jvmFlags.contains("-XX:TieredStopAtLevel=1") ? FIRST_COMPILER : BOTH_COMPILERS;
         }
     }
 

@@ -19,7 +19,7 @@ class RollcallProcessIT {
         }
     }
 
-    /** The processes of tests have the first compiler alone, as nodes on small machines. */
+    /** The processes of tests have the first compiler alone. */
     @Test
     void a_node_without_the_second_compiler_encrypts_with_chacha20_if_the_client_knows_it() throws Exception {
         SecuredSetup setup = SecuredSetup.create();

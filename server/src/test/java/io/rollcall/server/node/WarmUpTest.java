@@ -46,7 +46,6 @@ class WarmUpTest {
 
     @Test
     void it_leaves_the_second_compiler_alone_on_a_small_machine() {
-        assertThat(WarmUp.Load.of(List.of("-Xmx1g", "-XX:-C1ProfileBranches"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
         assertThat(WarmUp.Load.of(List.of("-XX:TieredStopAtLevel=1"))).isEqualTo(WarmUp.Load.FIRST_COMPILER);
         assertThat(WarmUp.Load.of(List.of("-Xmx1g"))).isEqualTo(WarmUp.Load.BOTH_COMPILERS);
     }
