@@ -6,6 +6,7 @@ import io.rollcall.server.setup.Instructions;
 import io.rollcall.server.setup.NewFolder;
 import io.rollcall.server.setup.Plan;
 import io.rollcall.server.setup.Renewal;
+import io.rollcall.server.setup.RenewalFolders;
 import io.rollcall.server.setup.Setup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,10 +77,13 @@ record InitCommand() implements Command {
 
     private static void renew(Path folder, List<String> nodes, Console console) throws IOException {
         Renewal renewal = Renewal.plan(folder, nodes);
-        Path target =
-                folder.resolve("renewed-" + LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
+        RenewalFolders renewals = new RenewalFolders(folder);
+        Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {
             renewal.write(made);
+            if (renewals.archiveReplacedBy(target)) {
+                console.out().println("The files of earlier renewals are now in " + renewals.archive() + ".");
+            }
             console.out()
                     .println("Copy the files of each node in " + target
                             + " over those in its folder. A running node reads them within 10 s.");

@@ -49,6 +49,11 @@ public final class Keys {
             "none or all",
             "`all`: callers without known credentials may do everything, as without `access.file`. For the time in which clients get their credentials.",
             List.of("none", "all")::contains);
+    public static final Key<Boolean> ACCESS_STRICT_VIPS = add(
+            Key.flag(
+                    "access.strict-vips",
+                    false,
+                    "Each virtual address (`vipAddress`, `secureVipAddress`) must fit the patterns of its caller's role `register`. Otherwise only names that belong to others are refused. `init` turns it on."));
     public static final Key<Optional<Path>> TLS_KEY_FILE = file(
             "tls.key-file",
             "This node's private key (PEM, without a password). With it and its certificate, `port` speaks TLS 1.2 and 1.3. The files of `tls.*` are read again when they change.");

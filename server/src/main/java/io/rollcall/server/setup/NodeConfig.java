@@ -25,6 +25,7 @@ final class NodeConfig {
         settings.put(Keys.BIND.name(), node.bind());
         settings.put(Keys.PORT.name(), Integer.toString(node.port()));
         settings.put(Keys.ACCESS_FILE.name(), ACCESS);
+        settings.put(Keys.ACCESS_STRICT_VIPS.name(), "true");
         settings.put(Keys.TLS_KEY_FILE.name(), KEY);
         settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
         if (plan.isCluster()) {

@@ -101,6 +101,7 @@ class InitCommandTest {
                 .content()
                 .contains(
                         "\nport: 9000\n",
+                        "\naccess.strict-vips: true\n",
                         "\npeers: https://registry-1.example.org:8761,https://[2001:db8::6]:9000,https://10.0.0.7:8761\n",
                         "\nraft.members: a@registry-1.example.org:9761,b@[2001:db8::6]:10000,c@10.0.0.7:9761\n");
     }
