@@ -138,6 +138,7 @@ final class ArchitectureRules {
             "tls",
             "access",
             "measurement",
+            "memory",
             "config",
             "health",
             "format",

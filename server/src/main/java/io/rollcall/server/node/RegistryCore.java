@@ -10,6 +10,7 @@ import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.history.InstanceHistory;
 import io.rollcall.server.history.ReplicaHistory;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.persistent.PersistentEntries;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.ConsistencyRules;
@@ -37,17 +38,30 @@ public record RegistryCore(
         ViewPublisher publisher,
         RegistryReader reader,
         WatchSource source,
-        WatchHub watches) {
+        WatchHub watches,
+        HeapBudget budget) {
     /** The history of instances may use this fraction of the heap. */
     private static final int HISTORY_SHARE = 64;
 
     /**
-     * Clocks, random numbers and threads.
+     * Clocks, random numbers, threads and memory.
      *
      * @param random must not be predictable
+     * @param heapBytes the size to which the heap may grow
      */
     public record Environment(
-            InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {}
+            InstantSource wall,
+            LongSupplier nanos,
+            RandomGenerator random,
+            Loop entryLoop,
+            Loop watchLoop,
+            long heapBytes) {
+        /** With the heap of this process. */
+        public Environment(
+                InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
+            this(wall, nanos, random, entryLoop, watchLoop, Runtime.getRuntime().maxMemory());
+        }
+    }
 
     /**
      * Creates an empty registry.
@@ -57,6 +71,7 @@ public record RegistryCore(
      */
     public static RegistryCore create(
             Config config, NodeId self, Environment env, Predicate<Caller> trust, BooleanSupplier mayBeRead) {
+        HeapBudget budget = new HeapBudget(env.heapBytes);
         ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION));
         InstanceHistory history =
                 new InstanceHistory(env.wall, Runtime.getRuntime().maxMemory() / HISTORY_SHARE);
@@ -84,7 +99,7 @@ public record RegistryCore(
                 config.get(Keys.LIMIT_WATCHERS_PER_ADDRESS),
                 config.get(Keys.LIMIT_WATCHER_LAG));
         WatchHub watches = new WatchHub(source, reader::entity, env.watchLoop, env.wall, limits);
-        return new RegistryCore(registry, replica, entries, publisher, reader, source, watches);
+        return new RegistryCore(registry, replica, entries, publisher, reader, source, watches, budget);
     }
 
     /** Without self-preservation, the instances of a silent node do not stay listed either. */
