@@ -32,10 +32,11 @@ public final class EurekaJson {
 
     /**
      * Reads the body of a registration whose request path already names the instance. The body may omit the names and
-     * the data centre, because clients of this API are not Eureka clients.
+     * the data centre, because clients of this API are not Eureka clients. A port may be a plain number, and has no default.
      */
     public static RegisteredInstance readRegistration(byte[] json, InstanceKey named, long nowMillis) {
-        return readDraft(json).named(named).registration(nowMillis);
+        InstanceDraft draft = Json.readObject(json, parser -> Json.field(parser, "instance", InstanceReader::readNative));
+        return draft.named(named).registration(nowMillis);
     }
 
     /** Reads the answer for one instance, {@code {"instance":{...}}}. */

@@ -40,10 +40,24 @@ public final class InstanceDraft {
     private final Map<String, String> text = new LinkedHashMap<>();
     private final Map<String, String> metadata = new LinkedHashMap<>();
     private final Map<String, Long> leaseTimes = new LinkedHashMap<>();
-    private final PortDraft port = new PortDraft("port", Port.DEFAULT_PLAIN);
-    private final PortDraft securePort = new PortDraft("securePort", Port.DEFAULT_SECURE);
+    private final PortDraft port;
+    private final PortDraft securePort;
     private @Nullable DataCenter dataCenter;
     private String overriddenStatus = "UNKNOWN";
+
+    public InstanceDraft() {
+        this(false);
+    }
+
+    private InstanceDraft(boolean isNative) {
+        port = new PortDraft("port", Port.DEFAULT_PLAIN, isNative);
+        securePort = new PortDraft("securePort", Port.DEFAULT_SECURE, isNative);
+    }
+
+    /** Returns a draft whose ports may be plain numbers, and never get Eureka's default number for callers to use. */
+    static InstanceDraft ofNativeApi() {
+        return new InstanceDraft(true);
+    }
 
     private static Set<String> names(String separated) {
         return Set.of(separated.split("\\s", -1));
@@ -79,17 +93,37 @@ public final class InstanceDraft {
 
     public static final class PortDraft {
         private final String field;
+        private final boolean isNative;
         private long number;
         private boolean enabled;
+        private boolean inDocument;
+        private boolean hasNumber;
 
-        PortDraft(String field, Port initial) {
+        PortDraft(String field, Port initial, boolean isNative) {
             this.field = field;
+            this.isNative = isNative;
             this.number = initial.number();
             this.enabled = initial.enabled();
         }
 
+        boolean isNative() {
+            return isNative;
+        }
+
+        /** Notes that the document has this port. */
+        void begin() {
+            inDocument = true;
+        }
+
         public void number(String value) {
             number = InstanceDraft.number(field, value, RoundingMode.UNNECESSARY);
+            hasNumber = true;
+        }
+
+        /** Some clients send null if they have no such port; Eureka reads it as 0. */
+        void noNumber() {
+            number = 0;
+            hasNumber = false;
         }
 
         /** Accepts 1 for true, as some clients write it. */
@@ -99,6 +133,13 @@ public final class InstanceDraft {
 
         /** Accepts any number for a disabled port and stores 0 for one out of range: Eureka servers write -1 there. */
         Port build() {
+            if (isNative && enabled && !hasNumber) {
+                if (inDocument) {
+                    throw new InvalidInstanceException(
+                            field + " is enabled and has no number; write it as \"" + field + "\": 5432");
+                }
+                return new Port((int) number, false);
+            }
             boolean inRange = number >= 0 && number <= Port.GREATEST;
             if (!inRange && enabled) {
                 throw new InvalidInstanceException(field + " " + number + " is out of range 0 to " + Port.GREATEST);

@@ -75,6 +75,13 @@ public final class InstanceReader {
         return draft;
     }
 
+    /** Reads an instance of Rollcall's own API. */
+    static InstanceDraft readNative(JsonParser parser) throws IOException {
+        InstanceDraft draft = InstanceDraft.ofNativeApi();
+        read(parser, draft);
+        return draft;
+    }
+
     /** Reads into the caller's draft, which still has the fields read so far if a later one is invalid. */
     static void read(JsonParser parser, InstanceDraft draft) throws IOException {
         for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
@@ -95,11 +102,24 @@ public final class InstanceReader {
     }
 
     private static void readPort(JsonParser parser, String field, InstanceDraft.PortDraft port) throws IOException {
+        if (parser.currentToken() == JsonToken.VALUE_NULL) {
+            return;
+        }
+        port.begin();
+        if (port.isNative() && parser.currentToken().isScalarValue()) {
+            port.number(parser.getText());
+            port.enabled("true");
+            return;
+        }
         for (String name = firstField(parser, field); name != null; name = Json.nextField(parser)) {
             switch (name) {
-                // Some clients send null if they have no such port; Eureka reads it as 0.
-                case "$" ->
-                    port.number(parser.currentToken() == JsonToken.VALUE_NULL ? "0" : scalar(parser, field + ".$"));
+                case "$" -> {
+                    if (parser.currentToken() == JsonToken.VALUE_NULL) {
+                        port.noNumber();
+                    } else {
+                        port.number(scalar(parser, field + ".$"));
+                    }
+                }
                 case "@enabled" -> port.enabled(scalar(parser, field + ".@enabled"));
             }
         }

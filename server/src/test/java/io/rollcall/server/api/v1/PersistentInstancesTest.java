@@ -1,5 +1,7 @@
 package io.rollcall.server.api.v1;
 
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +32,49 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which instances are persistent, and what Eureka clients and health checks do with them. */
 class PersistentInstancesTest extends PersistentInstanceRequests {
+    // Ports
+
+    private static String withPorts(String ports) {
+        return "{\"instance\":{" + ports.replace('`', '"') + "\"hostName\":\"db\",\"ipAddr\":\"10.0.0.7\"}}";
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "`port`:5432,|5432|",
+                "`port`:`5432`,`securePort`:5433,|5432|5433",
+                "`port`:{`$`:5432},`securePort`:{`$`:5433},|5432|",
+                "`securePort`:5433,||5433",
+                "`port`:{`@enabled`:false},||",
+                "`port`:null,||"
+            })
+    void the_native_api_enables_only_the_ports_that_it_is_given(
+            String ports, @Nullable Integer plain, @Nullable Integer secure) {
+        node.putJson(NATIVE + "?ephemeral=false", withPorts(ports)).expect(200);
+
+        Instance stored = node.held(DB).encoded().instance();
+        assertThat(Stream.of(stored.port(), stored.securePort()).map(port -> port.enabled() ? port.number() : null))
+                .containsExactly(plain, secure);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "`port`:{`@enabled`:true},|port is enabled and has no number",
+                "`port`:{`number`:5432},|port is enabled and has no number",
+                "`port`:{`$`:null},|port is enabled and has no number",
+                "`securePort`:{`@enabled`:true},|securePort is enabled and has no number",
+                "`port`:70000,|port 70000 is out of range",
+                "`port`:true,|is not a whole number",
+                "`port`:[5432],|port is not an object"
+            })
+    void the_native_api_refuses_an_enabled_port_without_a_usable_number(String ports, String message) {
+        assertThat(node.putJson(NATIVE + "?ephemeral=false", withPorts(ports)).expect(400).text()).contains(message);
+        assertThat(isPersistent("DB", "db-1")).isFalse();
+    }
+
     // Selection of the mode
 
     @Test
