@@ -25,6 +25,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
@@ -107,7 +108,7 @@ class ClientOverHttpTest {
             client.awaitReady(Duration.ofSeconds(10));
             Optional<Instance> orders = client.choose("ORDERS");
             orders.ifPresent(instance -> System.out.println(
-                    instance.hostName() + ":" + instance.port().number()));
+                    HostAndPort.join(instance.hostName(), instance.port().number())));
             client.listen("ORDERS", instances -> System.out.println(instances.size() + " instances of ORDERS"));
             client.changeStatus(InstanceStatus.DOWN, Duration.ofSeconds(5));
 

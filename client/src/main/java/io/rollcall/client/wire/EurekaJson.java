@@ -35,7 +35,8 @@ public final class EurekaJson {
      * the data centre, because clients of this API are not Eureka clients. A port may be a plain number, and has no default.
      */
     public static RegisteredInstance readRegistration(byte[] json, InstanceKey named, long nowMillis) {
-        InstanceDraft draft = Json.readObject(json, parser -> Json.field(parser, "instance", InstanceReader::readNative));
+        InstanceDraft draft =
+                Json.readObject(json, parser -> Json.field(parser, "instance", InstanceReader::readNative));
         return draft.named(named).registration(nowMillis);
     }
 

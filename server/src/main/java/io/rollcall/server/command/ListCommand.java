@@ -1,6 +1,7 @@
 package io.rollcall.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.console.Console;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,8 @@ record ListCommand() implements Command {
 
     private static String address(JsonNode instance) {
         JsonNode port = instance.path("port").isNull() ? instance.path("securePort") : instance.path("port");
-        return instance.path("ipAddr").asText() + (port.isNull() ? "" : ":" + port.asText());
+        String host = instance.path("ipAddr").asText();
+        return port.isNull() ? host : HostAndPort.join(host, port.asInt());
     }
 
     private static String renewed(JsonNode instance) {

@@ -2,6 +2,7 @@ package io.rollcall.server.command;
 
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
@@ -84,9 +85,10 @@ final class Sidecar {
             RegistryClient started = RegistryClient.start(settings);
             client = started;
             var unused = started.readyAsync().thenRun(() -> console.err()
-                    .println("rollcall: registered " + PrintedText.printable(instance.app() + " " + instance.id())
-                            + " at " + PrintedText.printable(instance.hostName()) + ":"
-                            + instance.port().number()));
+                    .println(PrintedText.printable(
+                            "rollcall: registered " + instance.app() + " " + instance.id() + " at "
+                                    + HostAndPort.join(
+                                            instance.hostName(), instance.port().number()))));
         }
     }
 

@@ -3,6 +3,7 @@ package io.rollcall.server.migration;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -156,8 +157,9 @@ public final class RegistryImport {
         InstanceStatus override = shown.registration().overriddenStatus();
         return "  " + name(instance.key()) + "  " + instance.status()
                 + (override == InstanceStatus.UNKNOWN ? "" : " (override " + override + ")") + "  "
-                + Excerpt.of(instance.hostName(), MAX_NAME_LENGTH) + ":"
-                + instance.port().number() + "  lease "
+                + HostAndPort.join(
+                        Excerpt.of(instance.hostName(), MAX_NAME_LENGTH),
+                        instance.port().number()) + "  lease "
                 + instance.lease().durationSeconds() + " s";
     }
 

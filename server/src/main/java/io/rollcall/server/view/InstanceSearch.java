@@ -1,5 +1,6 @@
 package io.rollcall.server.view;
 
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
@@ -114,7 +115,7 @@ public record InstanceSearch(List<SearchWord> words, Set<InstanceStatus> statuse
             text.append('\n').append(host);
             for (Port port : List.of(instance.port(), instance.securePort())) {
                 if (port.enabled()) {
-                    text.append('\n').append(host).append(':').append(port.number());
+                    text.append('\n').append(HostAndPort.join(host, port.number()));
                 }
             }
         }

@@ -3,7 +3,9 @@ package io.rollcall.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.testkit.Instances;
@@ -47,6 +49,15 @@ class ListCommandTest {
             assertThat(listed.out().lines().map(line -> line.replaceAll("[0-9]s ago", "0s ago")))
                     .containsExactly(
                             "INSTANCE  STATUS    ADDRESS        RENEWED", "s 1%2F    starting  10.0.0.1:8080  0s ago");
+        }
+    }
+
+    @Test
+    void an_ipv6_address_has_brackets_before_its_port() {
+        try (RunningNode node = new RunningNode()) {
+            node.register(Instances.registered(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true))));
+
+            assertThat(CommandRun.of("ls", "six", "--at", node.url()).out()).contains("  [2001:db8::2]:8080  ");
         }
     }
 

@@ -2,6 +2,9 @@
 
 export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
 
+/** An IPv6 address gets brackets, as in a URL. */
+export const hostAndPort = (host, port) => `${host.includes(":") && !host.startsWith("[") ? `[${host}]` : host}:${port}`;
+
 export const isEmpty = ({ filter, statuses }) => filter.trim() === "" && statuses.size === 0;
 
 /** What of an answer matches a view: the same answer with fewer applications, instances and counts. */
@@ -26,7 +29,7 @@ export function filtered(answer, view) {
 
 /** All that a word may occur in, each thing on a line of its own. */
 function textOf(application, { id, hostName, ipAddr, port, securePort, metadata }) {
-  const addresses = [hostName, ipAddr].flatMap((host) => [host, `${host}:${port}`, `${host}:${securePort}`]);
+  const addresses = [hostName, ipAddr].flatMap((host) => [host, hostAndPort(host, port), hostAndPort(host, securePort)]);
   const pairs = Object.entries(metadata).map(([name, value]) => `${name}=${value}`);
   return [application, id, ...addresses, ...pairs].join("\n").toLowerCase();
 }

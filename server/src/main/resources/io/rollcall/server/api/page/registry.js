@@ -2,7 +2,7 @@
 
 import { Actions } from "./actions.js";
 import { at, count, duration, explain, make, makeExplained, makeForeign, setHidden, setText } from "./elements.js";
-import { STATUSES } from "./filter.js";
+import { hostAndPort, STATUSES } from "./filter.js";
 import { mayChange } from "./identity.js";
 import { ask } from "./requests.js";
 
@@ -124,7 +124,7 @@ class Row {
     setHidden(this.marks.persistent, !standing);
     setHidden(this.marks.failing, instance.health !== "DOWN");
     const port = instance.port ?? instance.securePort;
-    setText(this.host, port === null ? instance.hostName : `${instance.hostName}:${port}`);
+    setText(this.host, port === null ? instance.hostName : hostAndPort(instance.hostName, port));
     setText(this.ip, instance.ipAddr === instance.hostName ? "" : instance.ipAddr);
     showLink(this.home, instance.homePageUrl, instance.id);
     showLink(this.statusPage, instance.statusPageUrl, instance.id);

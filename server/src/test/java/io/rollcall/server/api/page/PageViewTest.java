@@ -156,6 +156,14 @@ class PageViewTest {
     }
 
     @Test
+    void a_search_finds_an_ipv6_address_with_its_port_as_the_page_shows_it() {
+        makeLarge();
+        node.register(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true)));
+
+        assertThat(ids(find("[2001:db8::2]:8080"))).containsExactly("one");
+    }
+
+    @Test
     void an_instance_has_its_home_and_status_page() {
         node.register(SteeredNode.instance("SHOP", "s-1")
                 .withLinks(new Links("http://s-1.example/", "http://s-1.example/info", null, null)));

@@ -1,7 +1,5 @@
 package io.rollcall.server.api.v1;
 
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,7 +71,10 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
                 "`port`:[5432],|port is not an object"
             })
     void the_native_api_refuses_an_enabled_port_without_a_usable_number(String ports, String message) {
-        assertThat(node.putJson(NATIVE + "?ephemeral=false", withPorts(ports)).expect(400).text()).contains(message);
+        assertThat(node.putJson(NATIVE + "?ephemeral=false", withPorts(ports))
+                        .expect(400)
+                        .text())
+                .contains(message);
         assertThat(isPersistent("DB", "db-1")).isFalse();
     }
 
