@@ -17,7 +17,7 @@ record DiffCommand() implements Command {
     private static final Key<Duration> TIMEOUT =
             Key.duration("timeout", "5m", "1s", "24h", "After how long the watch gives up.");
 
-    private static final String URL = "URL of a registry; http://name:password@host/ where it asks who you are.";
+    private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are.";
 
     @Override
     public CommandSpec spec() {

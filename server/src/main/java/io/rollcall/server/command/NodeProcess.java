@@ -90,8 +90,9 @@ final class NodeProcess {
     }
 
     static void greet(Config config, int port, PrintWriter out) {
-        out.println("Rollcall page:   " + url(config, port));
-        out.println("Eureka clients:  " + url(config, port) + "eureka/");
+        String page = url(config, port).replaceFirst("/$", config.get(Keys.CONTEXT_PATH) + "/");
+        out.println("Rollcall page:   " + page);
+        out.println("Eureka clients:  " + page + "eureka/");
         out.println(protection(config));
         out.flush();
     }

@@ -35,6 +35,12 @@ public final class Keys {
             text -> !text.isBlank());
     public static final Key<Integer> PORT =
             add(Key.number("port", 8761, 0, 65_535, "Port to listen on; 0 picks a free one and prints it."));
+    public static final Key<String> CONTEXT_PATH = add(new Key<>(
+            "http.context-path",
+            "",
+            "a path such as /registry, of letters, digits, dots, dashes, underscores and tildes",
+            "Path prefix below which the node serves all routes, as with `server.servlet.context-path`. They also stay at the root. See docs/proxy.md.",
+            Keys::contextPath));
     public static final Key<Boolean> INSECURE = add(
             Key.flag(
                     "insecure",
@@ -288,6 +294,15 @@ public final class Keys {
             }
             return text;
         }));
+    }
+
+    /** Returns the path with a slash at its start and none at its end; empty for the root. */
+    private static String contextPath(String text) {
+        String path = ("/" + text.strip()).replaceAll("/+", "/").replaceFirst("/$", "");
+        if (!path.matches("[A-Za-z0-9._~/-]*") || path.matches(".*/\\.\\.?(/.*)?")) {
+            throw new IllegalArgumentException("not a plain path");
+        }
+        return path;
     }
 
     private static Key<Optional<Path>> file(String name, String meaning) {

@@ -8,16 +8,18 @@ import java.util.Optional;
 
 /** The syntax of peer addresses: one for cluster nodes, one for Eureka servers. */
 public enum AddressForm {
+    /** A node: its root or its context path, but not the service URL of Eureka clients. */
     NODE("peers", "http://registry-b:8761", "") {
         @Override
         PeerAddress read(String text, URI uri, String root) {
             if (uri.getPort() < 0) {
                 throw wrong(text, "has no host and port, such as " + example);
             }
-            if (uri.getUserInfo() != null || !uri.getPath().matches("/?")) {
+            String contextPath = uri.getRawPath().replaceFirst("/+$", "");
+            if (uri.getUserInfo() != null || contextPath.matches(".*/(eureka|v2)")) {
                 throw wrong(text, "has more than a host and a port");
             }
-            return new PeerAddress(root);
+            return new PeerAddress(root + contextPath);
         }
     },
     /** A Eureka server: the service URL that its clients use, with credentials if the server requires them. */

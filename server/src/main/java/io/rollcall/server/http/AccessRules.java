@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.access.Identity;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.access.Verdict;
+import io.rollcall.server.http.path.ContextPath;
 import java.util.Locale;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.Header;
@@ -37,15 +38,18 @@ final class AccessRules {
         return new Problem(403, "Not allowed", why);
     }
 
+    /** Names no URL for plain HTTP: the caller may have used https, with a proxy that ends TLS. */
+    private static String howToLogIn(HttpRequestPacket request) {
+        return request.isSecure()
+                ? "use https://NAME:SECRET@" + request.getHeader(Header.Host) + ContextPath.root(request) + "eureka/"
+                : "put NAME:SECRET@ before the host in its URL";
+    }
+
     /** Explains why the credentials of a request were not accepted. */
     static Problem refusal(Verdict.Refused why, HttpRequestPacket request) {
         return switch (why) {
             case NOTHING_SENT ->
-                new Problem(
-                        401,
-                        "Credentials needed",
-                        "this registry asks who calls: use " + (request.isSecure() ? "https" : "http")
-                                + "://NAME:SECRET@" + request.getHeader(Header.Host) + "/eureka/");
+                new Problem(401, "Credentials needed", "this registry asks who calls: " + howToLogIn(request));
             case UNKNOWN -> new Problem(401, "Unknown credentials", "this name and secret are not known here");
             case TOO_MANY_WRONG ->
                 new Problem(

@@ -5,15 +5,21 @@ import io.rollcall.server.access.AuditLog;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.connections.Connections;
+import io.rollcall.server.http.path.ContextPath;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.NetworkListener;
+import org.glassfish.grizzly.http.util.ByteChunk;
+import org.glassfish.grizzly.http.util.DataChunk;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.ServerProperties;
@@ -88,7 +94,7 @@ public final class HttpServer implements AutoCloseable {
                 listener,
                 bodyMillis,
                 BodyLimit.BATCH.bytes(config),
-                new PathSpelling(routes.leadingSegments()),
+                plainPaths(routes, config.get(Keys.CONTEXT_PATH)),
                 times,
                 requests);
         FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyMillis);
@@ -114,6 +120,24 @@ public final class HttpServer implements AutoCloseable {
         server.getServerConfiguration().setMaxPostSize(-1);
         server.getServerConfiguration().setPassTraceRequest(true);
         server.getServerConfiguration().setJmxEnabled(false);
+    }
+
+    /** Corrects the spelling of a path, and removes the context path unless the whole path is that of a route. */
+    private static Consumer<HttpRequestPacket> plainPaths(RouteTable routes, String prefix) {
+        if (!prefix.isEmpty() && routes.knows(prefix.getBytes(StandardCharsets.US_ASCII), 0, prefix.length())) {
+            log.warn("http.context-path: {} is the path of a route, so the page is only at /; choose another", prefix);
+        }
+        PathSpelling spelling = new PathSpelling(routes.leadingSegments());
+        ContextPath context = new ContextPath(prefix);
+        return request -> {
+            DataChunk written = request.getRequestURIRef().getRequestURIBC();
+            spelling.correct(written);
+            ByteChunk path = HeaderBytes.path(request);
+            if (context.isStartOf(path) && !routes.knows(path.getBuffer(), path.getStart(), path.getEnd())) {
+                context.remove(request, path);
+                spelling.correct(written);
+            }
+        };
     }
 
     private static ResourceConfig resources(List<?> endpoints) {

@@ -2,6 +2,7 @@ package io.rollcall.server.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
 import org.glassfish.grizzly.http.util.Header;
@@ -18,6 +19,9 @@ final class RequestHead {
     private static final byte[] CONTENT_LENGTH = HeaderBytes.lowerCase("content-length");
     private static final byte[] TRANSFER_ENCODING = HeaderBytes.lowerCase("transfer-encoding");
     private static final byte[] CHUNKED = HeaderBytes.lowerCase("chunked");
+    private static final byte[] CONNECTION = HeaderBytes.lowerCase("connection");
+    private static final byte[] KEEP_ALIVE = HeaderBytes.lowerCase("keep-alive");
+    private static final Pattern CLOSE = Pattern.compile("(?i)(^|,)[ \t]*+close[ \t]*+(,|$)");
     private static final boolean[] TOKEN = lettersDigitsAnd("!#$%&'*+-.^_`|~");
     private static final boolean[] NAME = lettersDigitsAnd("-._~%!$&'()*+,;=");
 
@@ -34,8 +38,12 @@ final class RequestHead {
         return table;
     }
 
-    /** Describes the first error in the headers; null if they are valid. */
-    static @Nullable String wrong(MimeHeaders headers, boolean isHttp11) {
+    /**
+     * Describes the first error in the headers; null if they are valid.
+     *
+     * @param hadLength whether the parser saw a {@code Content-Length}, which it may have removed
+     */
+    static @Nullable String wrong(MimeHeaders headers, boolean isHttp11, boolean hadLength) {
         int hosts = 0;
         int lengths = 0;
         int encodings = 0;
@@ -62,19 +70,30 @@ final class RequestHead {
         if (hosts > 1 || lengths > 1 || encodings > 1) {
             return "one of Host, Content-Length and Transfer-Encoding is there twice";
         }
-        return lengths > 0 && encodings > 0 ? "a request has Content-Length or Transfer-Encoding, not both" : null;
+        return (hadLength || lengths > 0) && encodings > 0
+                ? "a request has Content-Length or Transfer-Encoding, not both"
+                : null;
     }
 
-    /** Sets an empty {@code Host} (RFC 9112, 3.2) to {@code localhost}, and joins several {@code Accept} lines. */
+    /**
+     * Sets an empty {@code Host} (RFC 9112, 3.2) to {@code localhost}, joins several {@code Accept} lines, and reduces a
+     * {@code Connection} that lists {@code close} to that word: Grizzly looks only at the whole first line.
+     */
     static void correct(MimeHeaders headers) {
         int accepts = 0;
+        boolean closes = false;
         for (int i = 0; i < headers.size(); i++) {
             DataChunk name = headers.getName(i);
             if (HeaderBytes.names(name, HeaderBytes.ACCEPT)) {
                 accepts++;
             } else if (HeaderBytes.names(name, HOST) && headers.getValue(i).getLength() == 0) {
                 headers.getValue(i).setString("localhost");
+            } else if (HeaderBytes.names(name, CONNECTION)) {
+                closes |= listsClose(headers.getValue(i));
             }
+        }
+        if (closes) {
+            headers.setValue(Header.Connection).setString("close");
         }
         if (accepts > 1) {
             // The lines of a list are one list (RFC 9110, 5.3).
@@ -84,6 +103,11 @@ final class RequestHead {
             headers.removeHeader(Header.Accept);
             headers.setValue(Header.Accept).setString(String.join(", ", lines));
         }
+    }
+
+    private static boolean listsClose(DataChunk options) {
+        return !options.equalsIgnoreCaseLowerCase(KEEP_ALIVE)
+                && CLOSE.matcher(options.toString()).find();
     }
 
     /** Whether a Host header is valid, such as {@code name:8761} or {@code [::1]:8761}. The port is optional. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class RouteTable {
     private static final Attribute<Route> ROUTE = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.route");
 
+    private static final Method[] METHODS = {Method.GET, Method.HEAD, Method.POST, Method.PUT, Method.DELETE};
+
     private final PathSegment root = new PathSegment("");
     private final List<Route> routes = new ArrayList<>();
     private final Route unmatched;
@@ -80,10 +82,20 @@ final class RouteTable {
         return end > start && bytes[start] == '/' ? root.find(bytes, start, end, method) : null;
     }
 
+    /** Whether a path has a route for any method. */
+    boolean knows(byte[] path, int start, int end) {
+        for (Method method : METHODS) {
+            if (root.find(path, start, end, method) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Answers a request without a route: 404, 405, or the methods of the path. */
     private Reply explain(HttpRequestPacket request) {
         SortedSet<String> allowed = new TreeSet<>();
-        for (Method method : List.of(Method.GET, Method.HEAD, Method.POST, Method.PUT, Method.DELETE)) {
+        for (Method method : METHODS) {
             if (find(request, method) != null) {
                 allowed.add(method.getMethodString());
             }

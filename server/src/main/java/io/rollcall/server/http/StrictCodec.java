@@ -3,6 +3,7 @@ package io.rollcall.server.http;
 import io.rollcall.server.config.Keys;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
@@ -41,6 +42,10 @@ final class StrictCodec extends HttpServerFilter {
     private static final Attribute<Boolean> HEAD_BEGUN =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.head");
 
+    /** Set once an answer says that it closes the connection. The connection stays open until the answer is read. */
+    private static final Attribute<Boolean> LAST_ANSWER =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.last-answer");
+
     /**
      * Time until a new connection sends its first byte of HTTP, after its TLS handshake. Load balancers and browsers open
      * connections a little before they need them.
@@ -62,7 +67,7 @@ final class StrictCodec extends HttpServerFilter {
 
     private final long headMillis;
     private final long idleMillis;
-    private final PathSpelling paths;
+    private final Consumer<HttpRequestPacket> paths;
     private final RequestTimes times;
     private final @Nullable RequestLog requests;
 
@@ -71,7 +76,7 @@ final class StrictCodec extends HttpServerFilter {
             NetworkListener listener,
             long headMillis,
             long mostRemainder,
-            PathSpelling paths,
+            Consumer<HttpRequestPacket> paths,
             RequestTimes times,
             @Nullable RequestLog requests) {
         super(
@@ -93,7 +98,7 @@ final class StrictCodec extends HttpServerFilter {
         for (TransferEncoding encoding : getTransferEncodings()) {
             if (encoding instanceof ChunkedTransferEncoding lenient) {
                 removeTransferEncoding(lenient);
-                addTransferEncoding(new StrictChunks(lenient));
+                addTransferEncoding(new StrictChunks(lenient, maxHeadersSize));
             }
         }
     }
@@ -102,13 +107,14 @@ final class StrictCodec extends HttpServerFilter {
      * Replaces the codec of a listener.
      *
      * @param mostRemainder bytes of a refused body that are still read
+     * @param paths replaces the path of a request by the one under which its route is known
      * @param requests null to log no requests
      */
     static void install(
             NetworkListener listener,
             long headMillis,
             long mostRemainder,
-            PathSpelling paths,
+            Consumer<HttpRequestPacket> paths,
             RequestTimes times,
             @Nullable RequestLog requests) {
         listener.registerAddOn((networkListener, chain) -> {
@@ -177,6 +183,11 @@ final class StrictCodec extends HttpServerFilter {
 
     @Override
     protected boolean decodeHttpPacket(FilterChainContext context, HttpPacketParsing packet, Buffer input) {
+        Connection<?> connection = context.getConnection();
+        if (hasEnded(connection)) {
+            // Grizzly would still run requests that arrive behind the last answer. After an error it reads no more.
+            throw new IllegalStateException("the connection has ended");
+        }
         HeaderParsingState state = packet.getHeaderParsingState();
         boolean isFirstByte = state.state == 0 && state.subState == 0;
         boolean begun = skipEmptyLines(state, input);
@@ -185,7 +196,6 @@ final class StrictCodec extends HttpServerFilter {
             throw new IllegalStateException(NO_TLS);
         }
         boolean whole = super.decodeHttpPacket(context, packet, input);
-        Connection<?> connection = context.getConnection();
         Long deadline = DEADLINE.get(connection);
         if (!whole && begun && !HEAD_BEGUN.isSet(connection)) {
             HEAD_BEGUN.set(connection, true);
@@ -196,6 +206,17 @@ final class StrictCodec extends HttpServerFilter {
             IdleTimeoutFilter.setCustomTimeout(connection, idleMillis, TimeUnit.MILLISECONDS);
         }
         return whole;
+    }
+
+    private static boolean hasEnded(Connection<?> connection) {
+        return !connection.isOpen() || LAST_ANSWER.isSet(connection);
+    }
+
+    @Override
+    protected void onHttpHeadersEncoded(HttpHeader header, FilterChainContext context) {
+        if (!header.getProcessingState().isStayAlive()) {
+            LAST_ANSWER.set(context.getConnection(), true);
+        }
     }
 
     /** Skips the line that old clients send after a body (RFC 9112, 2.2). Returns whether more has arrived. */
@@ -232,12 +253,23 @@ final class StrictCodec extends HttpServerFilter {
                     "of HTTP, versions 1.0 and 1.1 are spoken here");
         }
         MimeHeaders headers = request.getHeaders();
-        String wrong = RequestHead.wrong(headers, protocol == Protocol.HTTP_1_1);
+        // Grizzly removes a Content-Length that Transfer-Encoding follows, but it has counted the header.
+        boolean hadLength = ((HttpPacketParsing) request).getHeaderParsingState().contentLengthHeadersCount > 0;
+        String wrong = RequestHead.wrong(headers, protocol == Protocol.HTTP_1_1, hadLength);
         if (wrong != null) {
             return refused(request, HttpStatus.BAD_REQUEST_400, wrong);
         }
         if (request.getMethod() == Method.CONNECT) {
             return refused(request, HttpStatus.NOT_IMPLEMENTED_501, "this server is no proxy");
+        }
+        if (!request.isChunked() && headers.contains(Header.TransferEncoding)) {
+            // In a head that arrives in pieces, Grizzly recognizes "chunked" only in lower case.
+            request.setChunked(true);
+        }
+        if (request.getMethod().getPayloadExpectation() == Method.PayloadExpectation.NOT_ALLOWED
+                && (request.isChunked() || request.getContentLength() > 0)) {
+            // Grizzly would read the body as the next request.
+            return refused(request, HttpStatus.BAD_REQUEST_400, "a request with this method has no body");
         }
         RequestHead.correct(headers);
         if (!headers.contains(Header.Host)) {
@@ -255,7 +287,7 @@ final class StrictCodec extends HttpServerFilter {
         if (host == null || !RequestHead.isHost(host)) {
             return refused(request, HttpStatus.BAD_REQUEST_400, "Host names no host");
         }
-        paths.correct(request.getRequestURIRef().getRequestURIBC());
+        paths.accept(request);
         return false;
     }
 
@@ -283,6 +315,9 @@ final class StrictCodec extends HttpServerFilter {
     @Override
     protected void onHttpHeaderError(HttpHeader header, FilterChainContext context, Throwable broken)
             throws IOException {
+        if (hasEnded(context.getConnection())) {
+            return;
+        }
         HttpRequestPacket request = (HttpRequestPacket) header;
         String words = String.valueOf(broken.getMessage());
         if (broken instanceof MimeHeaders.MaxHeaderCountExceededException || words.contains("header is too large")) {

@@ -154,8 +154,9 @@ public final class RegistryHttp {
                     case 401, 403 ->
                         address.authorization().isPresent()
                                 ? "does not take this name and password (" + status + ")"
-                                : "asks who you are (" + status + "): put name and password into the URL, as in"
-                                        + " http://name:password@host:8761/eureka/, or into a --credentials-file";
+                                : "asks who you are (" + status + "): put name and password into the URL, as in "
+                                        + address.typed().getScheme()
+                                        + "://name:password@host:8761/eureka/, or into a --credentials-file";
                     case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
                     case 406 -> "has no JSON (406), and this program reads nothing else";
                     default ->

@@ -183,6 +183,9 @@ final class BadHeads {
         addChunks(rows, "a size with two CRs in its line break", chunk(size, "\r\r\n", end));
         addChunks(rows, "a size that ends in a line feed", chunk(size, "\n", end));
         addChunks(rows, "a last chunk that ends in a line feed", chunk(size, "\r\n", "\r\n0\n\n"));
+        addChunks(rows, "a last chunk with text behind its size", chunk(size, "\r\n", "\r\n0 x\r\n\r\n"));
+        addChunks(rows, "a trailer that ends in a line feed", chunk(size, "\r\n", "\r\n0\r\nX: a\n\r\n"));
+        addChunks(rows, "trailers that end in a line feed", chunk(size, "\r\n", "\r\n0\r\nX: a\r\n\n"));
         rows.addSmuggling(
                 "a trailer of 20,000 bytes",
                 JSON.header("Transfer-Encoding", "chunked")

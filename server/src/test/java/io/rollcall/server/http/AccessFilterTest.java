@@ -75,7 +75,7 @@ class AccessFilterTest {
                 assertThat(answer.header("WWW-Authenticate")).isEqualTo("Basic realm=\"rollcall\", charset=\"UTF-8\"");
                 assertThat(answer.header("Connection")).isEqualTo("close");
                 assertThat(answer.detail())
-                        .isEqualTo("this registry asks who calls: use http://NAME:SECRET@registry:8761/eureka/");
+                        .isEqualTo("this registry asks who calls: put NAME:SECRET@ before the host in its URL");
                 assertThat(connection.rest()).isEmpty();
             }
             assertThat(node.put(RENEWAL, "Authorization", AccessList.basic("orders", "old"))
@@ -299,8 +299,8 @@ class AccessFilterTest {
         assertThat(audit)
                 .containsExactly(
                         "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1",
-                        "WARN refused GET /eureka/apps from an anonymous caller at 127.0.0.1 with 401: this registry asks who calls: use"
-                                + " http://NAME:SECRET@127.0.0.1:PORT/eureka/",
+                        "WARN refused GET /eureka/apps from an anonymous caller at 127.0.0.1 with 401: this registry asks who calls: put"
+                                + " NAME:SECRET@ before the host in its URL",
                         "WARN refused PUT /eureka/apps/C%0AART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not C?ART",
                         "DEBUG refused PUT /eureka/apps/CART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"

@@ -11,6 +11,7 @@ import io.rollcall.server.http.LoginChallenge;
 import io.rollcall.server.http.ProblemException;
 import io.rollcall.server.http.RoutePolicy;
 import io.rollcall.server.http.WorkerPool;
+import io.rollcall.server.http.path.ContextPath;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.view.InstanceSearch;
 import io.rollcall.server.view.RegistryReader;
@@ -67,7 +68,13 @@ public final class PageResource {
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response page() {
+    public Response page(@Context Request request) {
+        if (ContextPath.lacksLastSlash(request.getRequest())) {
+            // The links of the page are relative to its folder.
+            return Response.status(302)
+                    .header("Location", ContextPath.root(request.getRequest()))
+                    .build();
+        }
         return file("index.html");
     }
 
