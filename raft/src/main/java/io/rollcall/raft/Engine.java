@@ -26,6 +26,7 @@ final class Engine {
     private final EntryMachine machine;
     private final GroupState group;
     private final EngineClient client;
+    private final MemberWatch members;
     /** Log index of the newest configuration when this member learned of its removal; empty if it was not removed. */
     private volatile OptionalLong removedAfter = OptionalLong.empty();
 
@@ -51,6 +52,7 @@ final class Engine {
         this.server = builder.build();
         this.group = new GroupState(settings, server, groupId(settings));
         this.client = new EngineClient(server, groupId(settings));
+        this.members = new MemberWatch(group, client);
     }
 
     private static RaftGroupId groupId(RaftSettings settings) {
@@ -108,6 +110,10 @@ final class Engine {
 
     EngineClient client() {
         return client;
+    }
+
+    MemberWatch members() {
+        return members;
     }
 
     EntryMachine machine() {

@@ -116,6 +116,19 @@ final class EngineClient {
         return rpc.isGone(member);
     }
 
+    boolean isReached(RaftPeerId member) {
+        return rpc.isReached(member);
+    }
+
+    /** Whether the member is of a release that speaks gRPC only. */
+    boolean isOlder(RaftPeerId member) {
+        try {
+            return rpc.link(member).isOlder();
+        } catch (IOException noAddress) {
+            return false;
+        }
+    }
+
     /** Makes this follower ask for votes now. Its leader would send the same request to hand over. */
     void startElection(RaftPeerId leader) throws IOException {
         TermIndex last = lastEntry();
@@ -201,6 +214,19 @@ final class EngineClient {
             return Optional.empty();
         }
         throw new GroupMismatchException(member + " is a member of " + groups + ", not of " + group);
+    }
+
+    /** Asks another member for the state of the group. Fails if it has not opened the group's log. */
+    CompletableFuture<GroupInfoReplyProto> groupInfoAsync(RaftPeerId member) {
+        try {
+            return MemberAnswers.call(
+                    rpc.link(member),
+                    MemberCall.GROUP_INFO,
+                    ClientProtoUtils.toGroupInfoRequestProto(new GroupInfoRequest(id, member, group, nextCall())),
+                    GroupInfoReplyProto::parseFrom);
+        } catch (IOException noAddress) {
+            return CompletableFuture.failedFuture(noAddress);
+        }
     }
 
     /** Asks {@code leader} to change the members. Blocks until new members have caught up, for a minute at most. */

@@ -9,6 +9,7 @@ import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.log.DamagedStoreException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +61,9 @@ final class EngineSupervisor implements AutoCloseable {
     /** Last term of the earlier engines; empty before the first one. */
     private OptionalLong lastVotedTerm = OptionalLong.empty();
 
+    /** Whether this member has shown all entries that were committed before its start. */
+    private volatile boolean confirmed;
+
     /** Whether the last engine closed because the group has removed this member. */
     private boolean removed;
 
@@ -87,6 +91,7 @@ final class EngineSupervisor implements AutoCloseable {
         if (!settings.isAlone() || MemberFile.exists(settings) || settings.hasLog()) {
             wake();
         } else {
+            confirm();
             DataDirectory.obstacle(settings.dataDir()).ifPresent(lifecycle::expectObstacle);
         }
     }
@@ -106,6 +111,33 @@ final class EngineSupervisor implements AutoCloseable {
         return Math.max(
                 restoredIndex,
                 engine().map(running -> running.machine().appliedIndex()).orElse(-1L));
+    }
+
+    /** Notes that this member has all entries that were committed before its start. */
+    void confirm() {
+        confirmed = true;
+    }
+
+    /** The group as this member sees it. */
+    GroupView view() {
+        long index = appliedIndex();
+        Optional<MemberWatch> members = engine().map(Engine::members);
+        long lag = Math.max(0, members.map(MemberWatch::committedIndex).orElse(-1L) - index);
+        boolean isBehind = members.filter(watch -> watch.isBehind(index)).isPresent();
+        return new GroupView(
+                members.map(watch -> watch.members(index)).orElse(Map.of()), lag, staleBecause(lag, isBehind));
+    }
+
+    private String staleBecause(long lag, boolean isBehind) {
+        if (lag > 0 && (isBehind || !confirmed)) {
+            return "this member is " + lag + (lag == 1 ? " log entry" : " log entries") + " behind its group";
+        }
+        if (!confirmed) {
+            return "no leader has confirmed them since this node started";
+        }
+        // A running member has a reason only after it was without a leader for longer than an election takes.
+        boolean isCutOff = !settings.isAlone() && !lifecycle.now().why().isEmpty();
+        return isCutOff ? "this member receives no changes from a leader" : "";
     }
 
     long leaderChanges() {
@@ -221,6 +253,7 @@ final class EngineSupervisor implements AutoCloseable {
     }
 
     private void maintain(Engine running) {
+        running.members().check(loop.nanos());
         leaderWatch.check(running);
         silentLeader.watch();
         joiner.requireMembership(running);
@@ -267,6 +300,7 @@ final class EngineSupervisor implements AutoCloseable {
 
     void leaderChanged() {
         leaderChanges.incrementAndGet();
+        loop.execute(() -> engine().ifPresent(running -> running.members().ask(loop.nanos())));
         silentLeader.watch();
     }
 

@@ -121,9 +121,11 @@ public final class RaftStore implements PersistentStore {
     /** A barrier changes nothing, so its fate does not matter to the caller. */
     private ProposeResult barrierResult(WriteResult barrier) {
         if (barrier instanceof WriteResult.Committed committed) {
-            return committed.applied()
-                    ? new ProposeResult.Committed(0, table.seq())
-                    : new NoQuorum("this member lags behind the others", Fate.NEVER_SENT);
+            if (!committed.applied()) {
+                return new NoQuorum("this member lags behind the others", Fate.NEVER_SENT);
+            }
+            supervisor.confirm();
+            return new ProposeResult.Committed(0, table.seq());
         }
         ProposeResult failure = ((WriteResult.Failed) barrier).answer();
         return failure instanceof NoQuorum none ? new NoQuorum(none.why(), Fate.NEVER_SENT) : failure;
@@ -170,11 +172,12 @@ public final class RaftStore implements PersistentStore {
                 group.map(GroupState::reachesMajority).orElse(false),
                 table.seq(),
                 table.size(),
-                group.map(GroupState::committedIndex).orElse(-1L),
+                running.map(one -> one.members().committedIndex()).orElse(-1L),
                 supervisor.appliedIndex(),
                 running.map(one -> one.machine().snapshotIndex()).orElse(-1L),
                 supervisor.disk.disk(),
-                proposals.counts(proposed.get(), supervisor.snapshotter.taken(), supervisor.leaderChanges()));
+                proposals.counts(proposed.get(), supervisor.snapshotter.taken(), supervisor.leaderChanges()),
+                supervisor.view());
     }
 
     private static List<MemberAt> members(GroupState group) {

@@ -34,7 +34,8 @@ public record StoreStatus(
         long appliedIndex,
         long snapshotIndex,
         Disk disk,
-        Counts counts) {
+        Counts counts,
+        GroupView group) {
 
     /** The {@code address} is host and port, and empty for a node without other members. */
     public record MemberAt(String id, String address) {}

@@ -1,6 +1,7 @@
 package io.rollcall.server.persistent;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.raft.GroupView;
 import io.rollcall.raft.Member;
 import io.rollcall.raft.MembershipResult;
 import io.rollcall.raft.PersistentStore;
@@ -170,7 +171,8 @@ public final class MemoryStore implements PersistentStore {
                 table.seq() == 0 ? -1 : table.seq(),
                 -1,
                 new Disk(-1, 0, 0),
-                new Counts(proposed.get(), proposed.get(), 0, 0, 0, 0, 0));
+                new Counts(proposed.get(), proposed.get(), 0, 0, 0, 0, 0),
+                GroupView.ALONE);
     }
 
     @Override

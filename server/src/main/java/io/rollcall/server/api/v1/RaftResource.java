@@ -1,6 +1,7 @@
 package io.rollcall.server.api.v1;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.raft.GroupView.MemberView;
 import io.rollcall.raft.Member;
 import io.rollcall.raft.MembershipResult;
 import io.rollcall.raft.PersistentStore;
@@ -53,7 +54,11 @@ public record RaftResource(PersistentEntries entries) {
         JsonResponse.writeObjects(json, "members", status.members(), member -> {
             json.writeStringField("name", member.id());
             json.writeStringField("address", member.address().isEmpty() ? null : member.address());
+            write(json, status.group().member(member.id()));
         });
+        json.writeNumberField("lag", status.group().lag());
+        String stale = status.group().staleBecause();
+        json.writeStringField("staleBecause", stale.isEmpty() ? null : stale);
         json.writeNumberField("entries", status.entries());
         json.writeNumberField("seq", status.seq());
         json.writeNumberField("appliedIndex", status.appliedIndex());
@@ -73,6 +78,18 @@ public record RaftResource(PersistentEntries entries) {
         json.writeNumberField("snapshots", counts.snapshots());
         json.writeNumberField("leaderChanges", counts.leaderChanges());
         json.writeEndObject();
+    }
+
+    private static void write(JsonGenerator json, MemberView member) throws IOException {
+        json.writeStringField(
+                "role",
+                member.role() == StoreStatus.Role.NONE ? null : member.role().name());
+        json.writeBooleanField("reachable", member.reachable());
+        if (member.lag().isPresent()) {
+            json.writeNumberField("lag", member.lag().getAsLong());
+        } else {
+            json.writeNullField("lag");
+        }
     }
 
     /** Adds a member, and answers after it has caught up. */

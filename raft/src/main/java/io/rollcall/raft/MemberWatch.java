@@ -1,0 +1,156 @@
+package io.rollcall.raft;
+
+import io.rollcall.raft.GroupView.MemberView;
+import io.rollcall.raft.StoreStatus.Role;
+import io.rollcall.raft.link.FailedRequestException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogInfoProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks each other member once a second for its role and its position in the log, because only the leader's engine knows
+ * them. Belongs to one engine. The loop of the {@link EngineSupervisor} calls {@link #check}; any thread may read.
+ */
+final class MemberWatch {
+    /** A member that takes longer to answer is unreachable. */
+    private static final Duration SILENCE = Duration.ofSeconds(4);
+
+    private final GroupState group;
+    private final EngineClient client;
+    private final Map<RaftPeerId, Watched> watched = new ConcurrentHashMap<>();
+
+    /** The group's commit index at the last check, and at the one before. */
+    private long committedBefore = -1;
+
+    private long committedEarlier = -1;
+    /** A member that has not applied this index lags by more than two checks. */
+    private volatile long overdue = -1;
+
+    MemberWatch(GroupState group, EngineClient client) {
+        this.group = group;
+        this.client = client;
+    }
+
+    /**
+     * The last answer of a member.
+     *
+     * @param lag at the time of the question, so that the age of the answer does not count as lag
+     */
+    private record Answer(Role role, long applied, long committed, long lag) {}
+
+    private static final class Watched {
+        private volatile @Nullable Answer answer;
+        private volatile boolean reachable;
+        private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
+        private long askedAtNanos;
+    }
+
+    /** Called once a second. Never blocks. */
+    void check(long nowNanos) {
+        overdue = committedEarlier;
+        committedEarlier = committedBefore;
+        committedBefore = committedIndex();
+        ask(nowNanos);
+    }
+
+    /** Asks the members that have answered the last question. */
+    void ask(long nowNanos) {
+        List<RaftPeerId> others = group.members().stream()
+                .map(RaftPeer::getId)
+                .filter(id -> !client.isSelf(id) && !client.isOlder(id))
+                .toList();
+        watched.keySet().retainAll(others);
+        for (RaftPeerId id : others) {
+            Watched member = watched.computeIfAbsent(id, isNew -> new Watched());
+            if (member.question.isDone()) {
+                member.askedAtNanos = nowNanos;
+                member.question = ask(id, member);
+            } else if (nowNanos - member.askedAtNanos >= SILENCE.toNanos()) {
+                member.reachable = false;
+                member.askedAtNanos = nowNanos;
+                // A dead connection would delay the next election. The leader's connections have the Reconnector.
+                if (group.role() != Role.LEADER) {
+                    client.reconnect(id);
+                }
+            }
+        }
+    }
+
+    private CompletableFuture<?> ask(RaftPeerId id, Watched member) {
+        long committed = committedIndex();
+        return client.groupInfoAsync(id).whenComplete((info, failed) -> {
+            member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
+            // A member that has not opened its log answers with a failure.
+            member.reachable = info != null || MemberAnswers.failure(failed) instanceof FailedRequestException;
+        });
+    }
+
+    private static Answer answer(GroupInfoReplyProto info, long committedHere) {
+        LogInfoProto log = info.getLogInfo();
+        long applied = log.hasApplied() ? log.getApplied().getIndex() : -1;
+        long committed = log.hasCommitted() ? log.getCommitted().getIndex() : applied;
+        Role role = Role.valueOf(info.getRole().getRole().name());
+        return new Answer(role, applied, committed, Math.max(0, committedHere - applied));
+    }
+
+    private static @Nullable Answer withoutRole(@Nullable Answer last) {
+        return last == null ? null : new Answer(Role.NONE, last.applied, last.committed, last.lag);
+    }
+
+    /** The last index that any member has committed, as far as this one has heard; -1 if it knows none. */
+    long committedIndex() {
+        long committed = group.committedIndex();
+        for (Watched member : watched.values()) {
+            Answer answer = member.answer;
+            committed = answer == null ? committed : Math.max(committed, answer.committed);
+        }
+        return committed;
+    }
+
+    /** Whether this member lacks log entries that were committed two seconds ago. */
+    boolean isBehind(long applied) {
+        return applied < overdue;
+    }
+
+    /** All members by id; this one has applied its log up to {@code applied}. */
+    Map<String, MemberView> members(long applied) {
+        long committed = committedIndex();
+        Map<String, MemberView> members = new HashMap<>();
+        for (RaftPeer peer : group.members()) {
+            members.put(
+                    peer.getId().toString(),
+                    client.isSelf(peer.getId())
+                            ? new MemberView(group.role(), true, OptionalLong.of(Math.max(0, committed - applied)))
+                            : other(peer.getId(), committed));
+        }
+        return members;
+    }
+
+    private MemberView other(RaftPeerId id, long committed) {
+        Watched member = watched.get(id);
+        Answer answer = member == null ? null : member.answer;
+        boolean answers = member != null && member.reachable;
+        // On a slow link, the question may wait behind a snapshot whose parts the follower confirms.
+        boolean follows = group.role() == Role.LEADER
+                && client.isReached(id)
+                && !group.silentFor(SILENCE).contains(id);
+        boolean reachable = answers || follows || client.isOlder(id);
+        if (answer == null) {
+            return new MemberView(Role.NONE, reachable, OptionalLong.empty());
+        }
+        boolean isCurrent = answers && answer.role != Role.NONE;
+        return new MemberView(
+                reachable ? answer.role : Role.NONE,
+                reachable,
+                OptionalLong.of(isCurrent ? answer.lag : Math.max(0, committed - answer.applied)));
+    }
+}

@@ -1,0 +1,47 @@
+package io.rollcall.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.raft.GroupView.MemberView;
+import io.rollcall.raft.StoreStatus.Role;
+import io.rollcall.raft.entry.ProposeResult;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberWatchTest {
+    @Test
+    void a_follower_shows_role_reachability_and_lag_of_the_others_and_a_restarted_one_is_stale_until_confirmed(
+            @TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 3).startAll()) {
+            stores.eventuallyLeads("n0");
+            Stores.eventually(stores.get("n0"), Stores.register("first"));
+            RaftStore follower = stores.get("n1");
+            Stores.await(() -> view(follower, "n0").equals(current(Role.LEADER))
+                    && view(follower, "n1").equals(current(Role.FOLLOWER))
+                    && view(follower, "n2").equals(current(Role.FOLLOWER)));
+
+            stores.stop("n2");
+            for (int i = 0; i < 5; i++) {
+                Stores.eventually(follower, Stores.register("missed-" + i));
+            }
+            Stores.await(() -> !view(follower, "n2").reachable());
+            assertThat(view(follower, "n2").role()).isEqualTo(Role.NONE);
+            assertThat(view(follower, "n2").lag().orElseThrow()).isGreaterThanOrEqualTo(5);
+
+            RaftStore restarted = stores.start("n2");
+            assertThat(restarted.status().group().staleBecause()).isNotEmpty();
+            Stores.await(() -> restarted.barrier().join() instanceof ProposeResult.Committed);
+            assertThat(restarted.status().group().staleBecause()).isEmpty();
+        }
+    }
+
+    private static MemberView view(RaftStore store, String member) {
+        return store.status().group().member(member);
+    }
+
+    private static MemberView current(Role role) {
+        return new MemberView(role, true, OptionalLong.of(0));
+    }
+}
