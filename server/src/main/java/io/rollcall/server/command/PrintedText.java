@@ -1,5 +1,6 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.logging.ControlCharacters;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -52,21 +53,8 @@ record PrintedText(String plain, Optional<Style> colour) {
     /** Replaces control characters, and those that change the direction of text or are invisible. */
     static String printable(String text) {
         StringBuilder shown = new StringBuilder(text.length());
-        text.codePoints().forEach(c -> shown.appendCodePoint(isPrintable(c) ? c : '?'));
+        text.codePoints().forEach(c -> shown.appendCodePoint(ControlCharacters.isPrintable(c) ? c : '?'));
         return shown.toString();
-    }
-
-    private static boolean isPrintable(int c) {
-        return switch (Character.getType(c)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.PRIVATE_USE,
-                    Character.UNASSIGNED -> false;
-            default -> true;
-        };
     }
 
     int width() {

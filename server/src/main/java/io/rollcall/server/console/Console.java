@@ -7,6 +7,10 @@ import java.util.function.LongSupplier;
 
 /** Output streams and clocks of a command. Results go to {@code out}, progress and errors to {@code err}. */
 public record Console(PrintWriter out, PrintWriter err, InstantSource wall, LongSupplier nanos, Sleeper sleeper) {
+    public Console {
+        out = new EscapingWriter(out);
+    }
+
     /** Sleeps; tests replace it. */
     @FunctionalInterface
     public interface Sleeper {

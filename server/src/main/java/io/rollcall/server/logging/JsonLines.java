@@ -50,7 +50,7 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
         } catch (IOException impossible) {
             throw new UncheckedIOException("writing to memory failed", impossible);
         }
-        return line.append('\n').toString().getBytes(StandardCharsets.UTF_8);
+        return ControlCharacters.escapeInJson(line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private static void writeField(JsonGenerator json, KeyValuePair pair) throws IOException {

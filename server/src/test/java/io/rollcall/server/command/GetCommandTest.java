@@ -50,6 +50,21 @@ class GetCommandTest {
         }
     }
 
+    @Test
+    void json_escapes_the_controls_that_its_syntax_permits() throws Exception {
+        try (RunningNode node = new RunningNode()) {
+            String sent = "\u009b31m\u007f\u202e";
+            node.register(Instances.registered(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent))));
+
+            String printed = CommandRun.of("get", "SHOP", "s-1", "--at", node.url(), "--json")
+                    .out();
+
+            assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
+            assertThat(new ObjectMapper().readTree(printed).findValue("a").asText())
+                    .isEqualTo(sent);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

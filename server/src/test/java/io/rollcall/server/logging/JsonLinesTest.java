@@ -41,6 +41,16 @@ class JsonLinesTest {
     }
 
     @Test
+    void controls_that_json_permits_are_escaped_too() {
+        String text = "\u007f\u009b\u2028\u202e\udb40\udc01";
+        LoggingEvent event = event(text, new IOException(text));
+
+        assertThat(new String(new JsonLines().encode(event), StandardCharsets.UTF_8))
+                .matches("[ -~]*\n");
+        assertThat(read(event).path("message").asText()).isEqualTo("refused " + text);
+    }
+
+    @Test
     void half_a_surrogate_pair_is_replaced() {
         assertThat(read(event("a\ud83d", new IOException())).path("message").asText())
                 .isEqualTo("refused a?");
