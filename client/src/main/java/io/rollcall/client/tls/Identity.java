@@ -1,5 +1,8 @@
 package io.rollcall.client.tls;
 
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.CertificateExpiredException;
+import java.util.Optional;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -50,6 +53,21 @@ record Identity(String alias, List<X509Certificate> chain, X509ExtendedKeyManage
         } catch (GeneralSecurityException | IOException unusable) {
             throw new UnusableFileException(file, "cannot be used: " + unusable.getMessage(), unusable);
         }
+    }
+
+    /** Explains why the other side of a handshake would refuse the chain now; empty if its dates are valid. */
+    Optional<String> invalidity() {
+        for (X509Certificate each : chain) {
+            try {
+                // Handshakes use the system clock too.
+                each.checkValidity();
+            } catch (CertificateExpiredException ended) {
+                return Optional.of("ended at " + each.getNotAfter().toInstant());
+            } catch (CertificateNotYetValidException early) {
+                return Optional.of("begins at " + each.getNotBefore().toInstant());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Appends the issuer of the last certificate, its issuer, and so on. The file may have them in any order. */

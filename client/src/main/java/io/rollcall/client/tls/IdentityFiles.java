@@ -1,5 +1,6 @@
 package io.rollcall.client.tls;
 
+import java.util.Optional;
 import io.rollcall.client.loop.Loop;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The private key and the certificates with which this process proves who it is, from PEM files. Each handshake uses
- * the newest pair. A new key and a new certificate are taken together, once both are there and fit.
+ * the newest pair. A new key and a new certificate are taken together, once both are there and fit. A certificate
+ * that has ended, or has not begun, never replaces a valid one.
  */
 public final class IdentityFiles {
     private final ReloadedFiles<Recent> files;
@@ -30,6 +32,10 @@ public final class IdentityFiles {
             int number = before == null ? 0 : before.number + 1;
             Identity identity = Identity.of(
                     "identity-" + number, read.get(0).privateKey(), read.get(1).certificates(), key, certificates);
+            Optional<String> invalid = identity.invalidity();
+            if (invalid.isPresent() && before != null && before.newest.invalidity().isEmpty()) {
+                throw new UnusableFileException(certificates, "has a certificate that " + invalid.get());
+            }
             return new Recent(identity, before == null ? identity : before.newest, number);
         });
     }

@@ -61,6 +61,11 @@ public final class TrustedFile {
         files.refresh();
     }
 
+    /** The certificates in use. */
+    public List<X509Certificate> certificates() {
+        return List.of(files.value().getAcceptedIssuers());
+    }
+
     /** A trust manager that always uses the newest file. */
     public TrustManager trustManager() {
         return new Newest(files::value, certificate -> false);

@@ -23,6 +23,21 @@ class CipherOrderTest {
     }
 
     @Test
+    void ciphers_without_forward_secrecy_or_aead_are_removed() {
+        String strong = "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
+        String[] offered = {
+            "TLS_RSA_WITH_AES_128_CBC_SHA",
+            "TLS_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDH_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA384",
+            strong
+        };
+
+        assertThat(CipherOrder.prefer(new SSLParameters(offered)).getCipherSuites())
+                .containsExactly(strong);
+    }
+
+    @Test
     void with_instructions_for_aes_the_order_stays() {
         SSLParameters parameters = CipherOrder.prefer(new SSLParameters(SUITES), true);
 

@@ -3,6 +3,7 @@ package io.rollcall.client.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
@@ -52,6 +53,23 @@ class IdentityFilesTest {
         files.refresh();
         assertThat(files.chain()).isNotEqualTo(first);
         assertThat(files.chain().get(0).getSubjectX500Principal().getName()).isEqualTo("CN=next");
+    }
+
+    @Test
+    void a_certificate_that_has_ended_never_replaces_a_valid_one() throws Exception {
+        TestIdentity valid = authority.issue("valid");
+        TestIdentity ended = authority.issue("ended", "dns:localhost", -1);
+        Path key = Files.copy(ended.key(), folder.resolve("key"));
+        Path certificate = Files.copy(ended.certificate(), folder.resolve("certificate"));
+        IdentityFiles files = IdentityFiles.open(key, certificate);
+
+        for (TestIdentity next : List.of(valid, ended)) {
+            replace(key, next.key());
+            replace(certificate, next.certificate());
+            files.refresh();
+
+            assertThat(files.chain().get(0).getSubjectX500Principal().getName()).isEqualTo("CN=valid");
+        }
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.rollcall.server.tls;
 
+import java.time.LocalDateTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.client.tls.UnusableFileException;
@@ -42,15 +46,27 @@ public final class CertificateWarnings {
     private final Config config;
     private final InstantSource wall;
     private final Supplier<? extends Collection<String>> ownHosts;
+    private final Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> inUse;
     private volatile List<String> current = List.of();
     private volatile Optional<LocalDate> raftEnd = Optional.empty();
 
+    /** Creates a check of the files, for a node that does not run. */
+    public CertificateWarnings(Config config, InstantSource wall, Supplier<? extends Collection<String>> ownHosts) {
+        this(config, wall, ownHosts, Map.of());
+    }
+
     /**
-     * Creates the check, which begins with {@link #start}.
+     * Creates the check of a running node, which begins with {@link #start}.
      *
      * @param ownHosts returns the names and addresses by which other nodes call this one; may block
+     * @param inUse the certificates that the node has taken from each file. While there are none, the file counts
      */
-    public CertificateWarnings(Config config, InstantSource wall, Supplier<? extends Collection<String>> ownHosts) {
+    public CertificateWarnings(
+            Config config,
+            InstantSource wall,
+            Supplier<? extends Collection<String>> ownHosts,
+            Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> inUse) {
+        this.inUse = inUse;
         this.config = config;
         this.wall = wall;
         this.ownHosts = ownHosts;
@@ -88,28 +104,56 @@ public final class CertificateWarnings {
     }
 
     private void checkEnd(Key<Optional<Path>> key, List<String> found) {
-        List<LocalDate> ends = config.get(key).map(CertificateWarnings::certificates).orElse(List.of()).stream()
-                .map(certificate -> CertificateNames.of(certificate).end())
-                .sorted()
+        List<X509Certificate> byEnd = certificates(key).stream()
+                .sorted(Comparator.comparing(X509Certificate::getNotAfter))
                 .toList();
-        if (ends.isEmpty()) {
+        if (byEnd.isEmpty()) {
             return;
         }
-        LocalDate end = ends.get(CHAINS.contains(key) ? 0 : ends.size() - 1);
         if (key.equals(Keys.RAFT_CERTIFICATES_FILE)) {
-            raftEnd = Optional.of(end);
+            raftEnd = Optional.of(CertificateNames.of(byEnd.get(0)).end());
         }
-        long days = ChronoUnit.DAYS.between(LocalDate.ofInstant(wall.instant(), ZoneOffset.UTC), end);
-        if (days <= DAYS_BEFORE_END) {
-            String file =
-                    key.name() + ": the certificate in " + config.setting(key).text();
-            String when = days < 0 ? " ended on " + end : " ends on " + end + ", in " + days + " days";
-            found.add(file + when + ". Replace the file; the node reads it without a restart");
+        Instant now = wall.instant();
+        byEnd.stream()
+                .skip(CHAINS.contains(key) ? 0 : byEnd.size() - 1)
+                .filter(certificate -> endsSoon(certificate, now))
+                .findFirst()
+                .ifPresent(certificate -> found.add(endWarning(key, certificate, now)));
+    }
+
+    /** A short-lived certificate is renewed long after the 60 days have begun, so it warns only in its last quarter. */
+    private static boolean endsSoon(X509Certificate certificate, Instant now) {
+        Instant end = certificate.getNotAfter().toInstant();
+        Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
+        return daysBetween(now, end) <= DAYS_BEFORE_END && !now.isBefore(end.minus(life.dividedBy(4)));
+    }
+
+    private String endWarning(Key<Optional<Path>> key, X509Certificate certificate, Instant now) {
+        String file = config.setting(key).text();
+        String when = when(certificate.getNotAfter().toInstant(), now);
+        return inFile(key).contains(certificate)
+                ? key.name() + ": the certificate in " + file + when
+                        + ". Replace the file; the node reads it without a restart"
+                : key.name() + ": the certificate in use" + when + ". The node has not taken the new content of "
+                        + file + "; the log has the cause";
+    }
+
+    private static String when(Instant end, Instant now) {
+        LocalDateTime time = LocalDateTime.ofInstant(end, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+        if (now.isAfter(end)) {
+            return " ended on " + time.toLocalDate();
         }
+        long days = daysBetween(now, end);
+        return " ends on " + time.toLocalDate()
+                + (days == 0 ? ", at " + time.toLocalTime() + " UTC" : ", in " + days + (days == 1 ? " day" : " days"));
+    }
+
+    private static long daysBetween(Instant from, Instant to) {
+        return ChronoUnit.DAYS.between(from.truncatedTo(ChronoUnit.DAYS), to.truncatedTo(ChronoUnit.DAYS));
     }
 
     private void checkNames(Path file, List<String> found) {
-        List<X509Certificate> chain = certificates(file);
+        List<X509Certificate> chain = certificates(Keys.TLS_CERTIFICATES_FILE);
         if (chain.isEmpty() || LookedUpNames.of(config).areIn(chain.get(0))) {
             return;
         }
@@ -123,11 +167,17 @@ public final class CertificateWarnings {
         }
     }
 
-    /** Returns no certificates if the file is unusable now: the node has logged that, and uses its last good content. */
-    private static List<X509Certificate> certificates(Path file) {
+    private List<X509Certificate> certificates(Key<Optional<Path>> key) {
+        List<X509Certificate> used = inUse.getOrDefault(key, List::of).get();
+        return used.isEmpty() ? inFile(key) : used;
+    }
+
+    /** Returns no certificates if the file is unusable: whoever opens it reports that. */
+    private List<X509Certificate> inFile(Key<Optional<Path>> key) {
         try {
-            return PemFile.certificates(file);
-        } catch (UnusableFileException logged) {
+            Optional<Path> file = config.get(key);
+            return file.isPresent() ? PemFile.certificates(file.get()) : List.of();
+        } catch (UnusableFileException reported) {
             return List.of();
         }
     }

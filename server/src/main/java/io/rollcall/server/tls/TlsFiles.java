@@ -1,5 +1,7 @@
 package io.rollcall.server.tls;
 
+import java.security.cert.X509Certificate;
+import java.util.List;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
@@ -79,6 +81,16 @@ public final class TlsFiles {
     /** The certificate of this node; empty if it serves plain HTTP. */
     public Optional<IdentityFiles> identity() {
         return identity;
+    }
+
+    /** The certificates that this node shows now; empty if it serves plain HTTP. */
+    public List<X509Certificate> chain() {
+        return identity.map(IdentityFiles::chain).orElse(List.of());
+    }
+
+    /** The CAs that this node accepts from other nodes now; empty if it trusts those of Java. */
+    public List<X509Certificate> authorities() {
+        return trusted.map(TrustedFile::certificates).orElse(List.of());
     }
 
     /** The context for connections to other nodes; empty to trust the authorities of Java. */

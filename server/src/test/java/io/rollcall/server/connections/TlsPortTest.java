@@ -3,6 +3,7 @@ package io.rollcall.server.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -88,6 +89,20 @@ class TlsPortTest {
                         .isEqualTo(200);
             }
             assertThat(send(client, node, "GET", "/eureka/apps", "").body()).hasSizeGreaterThan(3 * large.length());
+        }
+    }
+
+    @Test
+    void tls_1_2_needs_a_cipher_with_aead() throws Exception {
+        try (RunningNode node = node(authority.issue("node"), Map.of());
+                SSLSocket socket =
+                        (SSLSocket) authority.trusted().getSocketFactory().createSocket("127.0.0.1", node.port())) {
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            socket.setEnabledCipherSuites(Stream.of(socket.getEnabledCipherSuites())
+                    .filter(suite -> suite.contains("_CBC_"))
+                    .toArray(String[]::new));
+
+            assertThatThrownBy(socket::startHandshake).hasMessageContaining("handshake_failure");
         }
     }
 

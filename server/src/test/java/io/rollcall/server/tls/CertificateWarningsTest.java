@@ -2,6 +2,10 @@ package io.rollcall.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.config.Keys;
+import io.rollcall.client.tls.PemFile;
+import java.security.cert.X509Certificate;
+import java.io.IOException;
 import io.rollcall.server.config.Config;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
@@ -37,9 +41,9 @@ class CertificateWarningsTest {
 
     @Test
     void an_end_is_announced_from_60_days_before_and_each_day_anew() {
-        TestIdentity identity = authority.issue("node", "ip:10.0.0.1", 100);
+        TestIdentity identity = authority.issue("node", "ip:10.0.0.1", 300);
         CertificateWarnings warnings = warnings(identity);
-        Instant end = now.plus(Duration.ofDays(100)).truncatedTo(ChronoUnit.DAYS);
+        Instant end = now.plus(Duration.ofDays(300)).truncatedTo(ChronoUnit.DAYS);
 
         now = end.minus(Duration.ofDays(61));
         warnings.check();
@@ -60,6 +64,47 @@ class CertificateWarningsTest {
         now = end.plus(Duration.ofDays(1));
         warnings.check();
         assertThat(warnings.current()).singleElement().asString().contains(" ended on ");
+    }
+
+    @Test
+    void a_short_lived_certificate_warns_in_the_last_quarter_of_its_life() throws IOException {
+        TestIdentity twelveDays = authority.issue("node", "ip:10.0.0.1", 2);
+        Instant end =
+                PemFile.certificates(twelveDays.certificate()).get(0).getNotAfter().toInstant();
+        CertificateWarnings warnings = warnings(twelveDays);
+
+        now = end.minus(Duration.ofDays(3)).minusSeconds(1);
+        assertThat(warnings.find()).isEmpty();
+
+        now = end.minus(Duration.ofDays(3));
+        assertThat(warnings.find()).singleElement().asString().contains("in 3 days");
+
+        now = end;
+        assertThat(warnings.find()).singleElement().asString().containsPattern(", at \\d\\d:\\d\\d UTC");
+
+        now = end.plusSeconds(1);
+        assertThat(warnings.find()).singleElement().asString().contains(" ended on ");
+    }
+
+    @Test
+    void warnings_concern_the_certificate_in_use_and_not_the_file() throws IOException {
+        List<X509Certificate> old =
+                PemFile.certificates(authority.issue("old", "ip:10.0.0.1", 2).certificate());
+        String file = authority.issue("new", "ip:10.0.0.2", 300).certificate().toString();
+        CertificateWarnings warnings = new CertificateWarnings(
+                Config.of(Map.of("tls.certificates-file", file, "raft.tls-certificates-file", file)),
+                () -> now,
+                () -> List.of("10.0.0.2"),
+                Map.of(Keys.TLS_CERTIFICATES_FILE, () -> old, Keys.RAFT_CERTIFICATES_FILE, () -> old));
+
+        assertThat(warnings.find())
+                .satisfiesExactly(
+                        server -> assertThat(server)
+                                .startsWith("tls.certificates-file: the certificate in use ends on ")
+                                .contains("has not taken the new content of " + file),
+                        raft -> assertThat(raft).startsWith("raft.tls-certificates-file: the certificate in use ends"),
+                        names -> assertThat(names).contains("It lacks 10.0.0.2"));
+        assertThat(warnings.raftEnd()).contains(CertificateNames.of(old.get(0)).end());
     }
 
     @Test
