@@ -1,7 +1,7 @@
 package io.rollcall.client.tls;
 
-import java.util.regex.Pattern;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLParameters;
 

@@ -1,6 +1,5 @@
 package io.rollcall.client.tls;
 
-import java.util.Optional;
 import io.rollcall.client.loop.Loop;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,7 +33,9 @@ public final class IdentityFiles {
             Identity identity = Identity.of(
                     "identity-" + number, read.get(0).privateKey(), read.get(1).certificates(), key, certificates);
             Optional<String> invalid = identity.invalidity();
-            if (invalid.isPresent() && before != null && before.newest.invalidity().isEmpty()) {
+            if (invalid.isPresent()
+                    && before != null
+                    && before.newest.invalidity().isEmpty()) {
                 throw new UnusableFileException(certificates, "has a certificate that " + invalid.get());
             }
             return new Recent(identity, before == null ? identity : before.newest, number);

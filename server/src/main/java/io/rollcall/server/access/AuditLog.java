@@ -23,7 +23,7 @@ public final class AuditLog {
     /** Warnings in one minute. */
     private static final int MOST_WARNED = 1_000;
 
-    private static final int LONGEST_TEXT = 500;
+    private static final int LONGEST_TEXT = 1_000;
 
     private final Map<Integer, LongAdder> refusals = new ConcurrentHashMap<>();
     private final Cache<Warning, Boolean> warned;
@@ -32,13 +32,18 @@ public final class AuditLog {
     public record Sender(InetAddress address, String name) {
         @Override
         public String toString() {
-            String shown = name.isEmpty() ? "an anonymous caller" : "'" + Excerpt.of(name) + "'";
+            String shown =
+                    switch (name) {
+                        case "" -> "an anonymous caller";
+                        case Credentials.HIDDEN_NAME -> "a caller with an unknown name";
+                        default -> "'" + Excerpt.of(name) + "'";
+                    };
             return shown + " at " + address.getHostAddress();
         }
     }
 
     /** Clients behind one address often share a name, and may be refused for different reasons. */
-    private record Warning(Sender sender, int status) {}
+    private record Warning(Sender sender, String reason) {}
 
     /** Creates a log that measures time with a clock such as {@link System#nanoTime}. */
     public AuditLog(LongSupplier nanos) {
@@ -53,15 +58,15 @@ public final class AuditLog {
      * Records a refusal.
      *
      * @param request the method and the target of the request
+     * @param cause the detail of the answer, whose length is limited
      */
     public void refused(Sender sender, String request, int status, String cause) {
         refusals.computeIfAbsent(status, unused -> new LongAdder()).increment();
         String shown = Excerpt.of(request, LONGEST_TEXT);
-        String why = Excerpt.of(cause, LONGEST_TEXT);
-        if (isFirstInMinute(new Warning(sender, status))) {
-            log.warn("refused {} from {} with {}: {}", shown, sender, status, why);
+        if (isFirstInMinute(new Warning(sender, Integer.toString(status)))) {
+            log.warn("refused {} from {} with {}: {}", shown, sender, status, cause);
         } else {
-            log.debug("refused {} from {} with {}: {}", shown, sender, status, why);
+            log.debug("refused {} from {} with {}: {}", shown, sender, status, cause);
         }
     }
 
@@ -73,13 +78,21 @@ public final class AuditLog {
         return warned.estimatedSize() < MOST_WARNED && warned.asMap().putIfAbsent(warning, true) == null;
     }
 
+    /** Warns of a request that only a lenient setting admits, once a minute for each sender and advice. */
+    public void tolerated(Sender sender, String request, String advice) {
+        String shown = Excerpt.of(advice, LONGEST_TEXT);
+        if (isFirstInMinute(new Warning(sender, shown))) {
+            log.warn("admitted {} from {}: {}", Excerpt.of(request, LONGEST_TEXT), sender, shown);
+        }
+    }
+
     /**
      * Records a change by an operator.
      *
      * @param request the method and the target of the request
      */
-    public void changed(Sender sender, String request) {
-        log.info("{} by {}", Excerpt.of(request, LONGEST_TEXT), sender);
+    public void changed(Sender sender, String request, String outcome) {
+        log.info("{} by {}: {}", Excerpt.of(request, LONGEST_TEXT), sender, outcome);
     }
 
     /** The number of refused requests by status. */

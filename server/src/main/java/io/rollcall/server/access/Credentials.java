@@ -3,10 +3,14 @@ package io.rollcall.server.access;
 import io.rollcall.client.loop.Loop;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises callers by their {@code Authorization} header, according to the current access file. Thread-safe. */
 public final class Credentials {
+    /** Stands in the log for a name that may be a secret. */
+    static final String HIDDEN_NAME = "?";
+
     private volatile KnownCallers known;
     private final PasswordChecks passwords;
 
@@ -50,10 +54,29 @@ public final class Credentials {
                 : passwords.check(new WrongPasswords.Source(address, name), sent, hash);
     }
 
-    /** The name in a header, for the log; empty if it has none. */
-    public static String name(@Nullable String header) {
+    /**
+     * The unverified name in a header, for the log; empty if it has none. A caller may send its secret in place of the
+     * name, so a name that the access file lacks becomes {@link #HIDDEN_NAME}.
+     */
+    public String claimedName(@Nullable String header) {
+        return name(header, (name, secret) -> known.hasName(name));
+    }
+
+    /** Same as {@link #claimedName} for a node without an access file, which can only hide what looks like a secret. */
+    public static String plausibleName(@Nullable String header) {
+        return name(header, (name, secret) -> !secret.isEmpty() && !GeneratedSecret.hasForm(name));
+    }
+
+    private static String name(@Nullable String header, BiPredicate<String, String> mayBeLogged) {
         SentCredentials sent = header == null ? null : SentCredentials.parse(header);
-        return sent == null || sent.name() == null ? "" : sent.name();
+        if (sent == null || sent.name() == null) {
+            return "";
+        }
+        return mayBeLogged.test(sent.name(), sent.secret()) ? sent.name() : HIDDEN_NAME;
+    }
+
+    boolean isReserved(String app, Identity caller) {
+        return known.isReserved(app, caller);
     }
 
     /** Whether the access file still has the name and secret of a line. */

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
  * The hash of a random secret of 256 bits. It cannot be guessed, so a fast hash is enough.
@@ -17,12 +18,18 @@ public record GeneratedSecret(String sha256) implements Secret {
     static final String FORM = "sha256";
 
     private static final int BYTES = 32;
+    private static final Pattern TEXT = Pattern.compile("[A-Za-z0-9_-]{43}");
 
     /** Creates the text of a new secret: 43 characters that need no encoding in a URL. Use a secure generator. */
     public static String generate(RandomGenerator random) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    /** Whether {@link #generate} could have created a text. */
+    static boolean hasForm(String text) {
+        return TEXT.matcher(text).matches();
     }
 
     /** The hash of a text that {@link #generate} has created. */

@@ -1,10 +1,13 @@
 package io.rollcall.server.access;
 
+import io.rollcall.client.settings.ApplicationPattern;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +17,17 @@ import org.jspecify.annotations.Nullable;
 final class KnownCallers {
     private final Map<Secret, AccessFile.Entry> generated = new HashMap<>();
     private final Map<String, List<AccessFile.Entry>> chosen = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
+
+    /** The patterns of each name, except those that match every application. */
+    private final Map<String, Set<String>> specificPatterns = new HashMap<>();
 
     /** At most a few for each line, because no others are right. */
     private final Map<HeaderHash, AccessFile.Entry> checked = new ConcurrentHashMap<>();
 
     KnownCallers(AccessFile file) {
         for (AccessFile.Entry entry : file.entries()) {
+            add(entry.identity());
             if (entry.secret() instanceof GeneratedSecret) {
                 generated.put(entry.secret(), entry);
             } else {
@@ -27,6 +35,29 @@ final class KnownCallers {
                         .add(entry);
             }
         }
+    }
+
+    private void add(Identity identity) {
+        names.add(identity.name());
+        for (String pattern : identity.patterns()) {
+            if (pattern.chars().anyMatch(c -> c != '*')) {
+                specificPatterns
+                        .computeIfAbsent(identity.name(), unused -> new HashSet<>())
+                        .add(pattern);
+            }
+        }
+    }
+
+    boolean hasName(String name) {
+        return names.contains(name);
+    }
+
+    /** Whether a name other than the caller's has a specific pattern for an application in upper case. */
+    boolean isReserved(String app, Identity caller) {
+        return specificPatterns.entrySet().stream()
+                .filter(owner -> !owner.getKey().equals(caller.name()))
+                .flatMap(owner -> owner.getValue().stream())
+                .anyMatch(pattern -> ApplicationPattern.matches(pattern, app));
     }
 
     /**

@@ -2,15 +2,20 @@ package io.rollcall.server.http;
 
 import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.AccessFile;
+import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.access.Verdict;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpPacket;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
@@ -27,6 +32,10 @@ final class AccessFilter extends BaseFilter {
     private static final Logger log = LoggerFactory.getLogger(AccessFilter.class);
 
     private static final byte[] AUTHORIZATION = HeaderBytes.lowerCase("Authorization");
+
+    /** The operator's change that a connection waits for. A connection has one request at a time. */
+    private static final Attribute<AuditedChange> UNANSWERED =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.audited-change");
 
     private final AccessControl access;
     private final RouteTable routes;
@@ -117,8 +126,34 @@ final class AccessFilter extends BaseFilter {
             Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
             return refusals.refuse(context, request, reply, began);
         }
-        journal.admitted(request, sender, route);
-        new Admission(access.credentials(), sender).keep(request);
+        AuditedChange change = journal.admitted(request, sender, route);
+        new Admission(access, sender, change).keep(request);
+        if (change != null) {
+            UNANSWERED.set(context.getConnection(), change);
+        }
+        return context.getInvokeAction();
+    }
+
+    /** Writes the audit line of a change before its answer leaves. */
+    @Override
+    public NextAction handleWrite(FilterChainContext context) {
+        AuditedChange change = UNANSWERED.get(context.getConnection());
+        if (change != null
+                && context.getMessage() instanceof HttpPacket packet
+                && packet.getHttpHeader() instanceof HttpResponsePacket response
+                && !response.isAcknowledgement()) {
+            UNANSWERED.remove(context.getConnection());
+            change.answered(response.getStatus());
+        }
+        return context.getInvokeAction();
+    }
+
+    @Override
+    public NextAction handleClose(FilterChainContext context) {
+        AuditedChange change = UNANSWERED.get(context.getConnection());
+        if (change != null) {
+            change.disconnected();
+        }
         return context.getInvokeAction();
     }
 }

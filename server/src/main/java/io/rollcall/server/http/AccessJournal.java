@@ -3,6 +3,7 @@ package io.rollcall.server.http;
 import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.AccessFile;
 import io.rollcall.server.access.AuditLog;
+import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Credentials;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.access.UnsecuredCallers;
@@ -20,21 +21,31 @@ import org.jspecify.annotations.Nullable;
 record AccessJournal(AccessControl access, boolean speaksTls) {
     /** Notes a refused request. If its sender is unknown, the log shows the name that it claims to have. */
     void refused(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Problem problem) {
-        refused(access.audit(), request, sender, problem);
+        String name = sender == null
+                ? claimedName(request, access)
+                : sender.identity().name();
+        refused(access.audit(), request, name, problem);
     }
 
-    static void refused(AuditLog audit, HttpRequestPacket request, AccessFile.@Nullable Entry sender, Problem problem) {
-        String name = sender == null ? claimedName(request) : sender.identity().name();
-        audit.refused(new AuditLog.Sender(address(request), name), line(request), problem.status(), problem.detail());
+    static void refused(AuditLog audit, HttpRequestPacket request, String name, Problem problem) {
+        audit.refused(sender(request, name), line(request), problem.status(), problem.detail());
     }
 
-    /** The unverified name in the credentials of a request; empty if there is none. */
-    static String claimedName(HttpRequestPacket request) {
-        return Credentials.name(request.getHeader(Header.Authorization));
+    /** The unverified name in the credentials of a request, unless it may be a secret; empty if there is none. */
+    static String claimedName(HttpRequestPacket request, @Nullable AccessControl access) {
+        String header = request.getHeader(Header.Authorization);
+        return access == null
+                ? Credentials.plausibleName(header)
+                : access.credentials().claimedName(header);
     }
 
-    /** Notes an admitted request if an operator makes a change, or if its sender lacks credentials or TLS. */
-    void admitted(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Route route) {
+    /**
+     * Notes an admitted request if its sender lacks credentials or TLS.
+     *
+     * @return the audit line if an operator makes a change, else null
+     */
+    @Nullable
+    AuditedChange admitted(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Route route) {
         String name = sender == null ? "" : sender.identity().name();
         boolean isPlain = speaksTls && !request.isSecure();
         boolean isKnown = sender != null || route.role() == Role.PEER;
@@ -49,9 +60,13 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
                             isPlain));
         }
         Role role = sender == null ? route.role() : sender.identity().role();
-        if (route.role() != Role.READ && (role == Role.OPERATE || role == Role.ADMIN)) {
-            access.audit().changed(new AuditLog.Sender(address(request), name), line(request));
-        }
+        return route.role() != Role.READ && (role == Role.OPERATE || role == Role.ADMIN)
+                ? new AuditedChange(access.audit(), sender(request, name), line(request))
+                : null;
+    }
+
+    static AuditLog.Sender sender(HttpRequestPacket request, String name) {
+        return new AuditLog.Sender(address(request), name);
     }
 
     private static InetAddress address(HttpRequestPacket request) {
@@ -59,7 +74,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
     }
 
     /** The method and the target of a request. */
-    private static String line(HttpRequestPacket request) {
+    static String line(HttpRequestPacket request) {
         String query = request.getQueryString();
         return request.getMethod().getMethodString() + " " + request.getRequestURI()
                 + (query == null ? "" : "?" + query);

@@ -5,7 +5,9 @@ import io.rollcall.server.access.Identity;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.access.Verdict;
 import io.rollcall.server.http.path.ContextPath;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.Header;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +30,41 @@ final class AccessRules {
                     + "' has " + caller.roleText());
         }
         String app = needed == Role.REGISTER && caller.role() == Role.REGISTER ? route.application(request) : null;
-        return app == null || caller.mayChange(app)
-                ? null
-                : forbidden("'" + caller.name() + "' may write "
-                        + Excerpt.of(String.join(",", caller.patterns()), LONGEST_PATTERNS) + ", not " + app);
+        return app == null || caller.mayChange(app) ? null : foreignApplication(caller, app);
+    }
+
+    static Problem foreignApplication(Identity caller, String app) {
+        return forbidden("'" + caller.name() + "' may write " + patterns(caller) + ", not " + app);
+    }
+
+    static Problem foreignVips(Identity caller, List<String> vips) {
+        return forbidden("'" + caller.name() + "' may not use " + named(vips) + ". " + remedy(caller, vips));
+    }
+
+    static String toleratedVips(Identity caller, List<String> vips) {
+        return "access.strict-vips would refuse " + named(vips) + ". " + remedy(caller, vips);
+    }
+
+    private static String named(List<String> vips) {
+        return "the virtual address " + Excerpt.of(vips.get(0)) + more(vips);
+    }
+
+    /** Counts the elements after the first. */
+    static String more(List<?> all) {
+        return all.size() == 1 ? "" : " and " + (all.size() - 1) + " more";
+    }
+
+    private static String remedy(Identity caller, List<String> vips) {
+        String added = vips.stream()
+                .map(vip -> vip.toUpperCase(Locale.ROOT))
+                .distinct()
+                .collect(Collectors.joining(","));
+        return "This line in the access file would permit it: " + caller.name() + " register=" + patterns(caller) + ","
+                + added + " SECRET";
+    }
+
+    private static String patterns(Identity caller) {
+        return Excerpt.of(String.join(",", caller.patterns()), LONGEST_PATTERNS);
     }
 
     private static Problem forbidden(String why) {

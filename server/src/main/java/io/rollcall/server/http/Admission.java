@@ -1,7 +1,8 @@
 package io.rollcall.server.http;
 
+import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.AccessFile;
-import io.rollcall.server.access.Credentials;
+import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Identity;
 import java.util.function.BooleanSupplier;
 import org.glassfish.grizzly.Grizzly;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The {@link AccessFilter}'s decision to let a request pass. Without an access file, requests have none.
  *
  * @param entry the sender's line of the access file; null for an anonymous sender
+ * @param change the audit line of the request; null unless an operator makes a change
  */
-public record Admission(Credentials credentials, AccessFile.@Nullable Entry entry) {
+public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, @Nullable AuditedChange change) {
     private static final Attribute<Admission> ATTRIBUTE =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.admission");
 
@@ -35,6 +37,8 @@ public record Admission(Credentials credentials, AccessFile.@Nullable Entry entr
     /** Tells during a long request whether its sender still has access. Its secret may be removed meanwhile. */
     public static BooleanSupplier whileCurrent(HttpRequestPacket request) {
         Admission admission = of(request);
-        return () -> admission == null || admission.entry == null || admission.credentials.isCurrent(admission.entry);
+        return () -> admission == null
+                || admission.entry == null
+                || admission.access.credentials().isCurrent(admission.entry);
     }
 }

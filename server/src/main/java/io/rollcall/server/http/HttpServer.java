@@ -89,7 +89,7 @@ public final class HttpServer implements AutoCloseable {
         listener = new NetworkListener("rollcall", config.get(Keys.BIND), config.get(Keys.PORT));
         configure(listener);
         connections.install(listener, workers.executor(WorkerPool.HANDSHAKES));
-        RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime) : null;
+        RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         StrictCodec.install(
                 listener,
                 bodyMillis,
@@ -100,7 +100,7 @@ public final class HttpServer implements AutoCloseable {
         FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyMillis);
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
             AuditLog audit = access == null ? new AuditLog(System::nanoTime) : access.audit();
-            new HttpsGate(routes, audit, refusals).install(listener);
+            new HttpsGate(routes, audit, access, refusals).install(listener);
         }
         boolean asksWhoCalls = access != null && !access.admitsAnonymous();
         new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, refusals).install(listener);

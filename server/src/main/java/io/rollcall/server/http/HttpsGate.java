@@ -1,5 +1,6 @@
 package io.rollcall.server.http;
 
+import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.AuditLog;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -8,16 +9,19 @@ import org.glassfish.grizzly.http.HttpContent;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
+import org.jspecify.annotations.Nullable;
 
 /** Answers 403 to plain HTTP at a port that speaks TLS, except for health probes, which often know no certificate. */
 final class HttpsGate extends BaseFilter {
     private final RouteTable routes;
     private final AuditLog audit;
+    private final @Nullable AccessControl access;
     private final FilterRefusals refusals;
 
-    HttpsGate(RouteTable routes, AuditLog audit, FilterRefusals refusals) {
+    HttpsGate(RouteTable routes, AuditLog audit, @Nullable AccessControl access, FilterRefusals refusals) {
         this.routes = routes;
         this.audit = audit;
+        this.access = access;
         this.refusals = refusals;
     }
 
@@ -36,7 +40,7 @@ final class HttpsGate extends BaseFilter {
         }
         Problem why = new Problem(
                 403, "TLS required", "this port speaks TLS: use https, and replace a secret that was sent without it");
-        AccessJournal.refused(audit, request, null, why);
+        AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
         return refusals.refuse(context, request, why.reply());
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.http;
 
+import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.Identity;
 import java.net.InetAddress;
 import java.nio.charset.Charset;
@@ -18,6 +19,7 @@ import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ public final class RequestLog extends BaseFilter {
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.exchange");
 
     private final LongSupplier nanos;
+    private final @Nullable AccessControl access;
 
     /** A request that is being answered. One thread at a time writes the answer. */
     private static final class Exchange {
@@ -48,8 +51,9 @@ public final class RequestLog extends BaseFilter {
         }
     }
 
-    RequestLog(LongSupplier nanos) {
+    RequestLog(LongSupplier nanos, @Nullable AccessControl access) {
         this.nanos = nanos;
+        this.access = access;
     }
 
     /** Must follow the other filters that are inserted behind the codec, so that it sees their refusals. */
@@ -122,9 +126,9 @@ public final class RequestLog extends BaseFilter {
     }
 
     /** The name of the sender; if no access file proves it, the name that the sender claims. */
-    private static String name(HttpRequestPacket request) {
+    private String name(HttpRequestPacket request) {
         Identity identity = Admission.identity(request);
-        String name = identity == null ? AccessJournal.claimedName(request) : identity.name();
+        String name = identity == null ? AccessJournal.claimedName(request, access) : identity.name();
         return name.isEmpty() ? "-" : escaped(name, StandardCharsets.UTF_8);
     }
 

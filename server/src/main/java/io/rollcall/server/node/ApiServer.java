@@ -56,9 +56,9 @@ public final class ApiServer {
             PeerMessageHandler answers,
             boolean withFastLane,
             Function<Executor, List<?>> more) {
-        boolean admitsAnonymous = config.get(Keys.ACCESS_ANONYMOUS).equals("all");
         AccessControl access = config.get(Keys.ACCESS_FILE)
-                .map(file -> new AccessControl(file, admitsAnonymous))
+                .map(file ->
+                        new AccessControl(file, config, app -> core.reader().instances(app) != null))
                 .orElse(null);
         Workers workers = new Workers(config);
         List<Object> endpoints = new ArrayList<>();

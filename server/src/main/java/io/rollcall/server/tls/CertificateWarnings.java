@@ -1,9 +1,5 @@
 package io.rollcall.server.tls;
 
-import java.time.LocalDateTime;
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.Map;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.client.tls.UnusableFileException;
@@ -13,13 +9,17 @@ import io.rollcall.server.config.Keys;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -134,8 +134,8 @@ public final class CertificateWarnings {
         return inFile(key).contains(certificate)
                 ? key.name() + ": the certificate in " + file + when
                         + ". Replace the file; the node reads it without a restart"
-                : key.name() + ": the certificate in use" + when + ". The node has not taken the new content of "
-                        + file + "; the log has the cause";
+                : key.name() + ": the certificate in use" + when + ". The node has not taken the new content of " + file
+                        + "; the log has the cause";
     }
 
     private static String when(Instant end, Instant now) {

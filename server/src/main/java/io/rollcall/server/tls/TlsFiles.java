@@ -1,7 +1,5 @@
 package io.rollcall.server.tls;
 
-import java.security.cert.X509Certificate;
-import java.util.List;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
@@ -11,6 +9,8 @@ import io.rollcall.server.config.InvalidConfigException;
 import io.rollcall.server.config.Key;
 import io.rollcall.server.config.Keys;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 

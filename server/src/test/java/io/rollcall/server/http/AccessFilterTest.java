@@ -29,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A node with an access file, and callers with right, wrong and removed credentials. */
@@ -298,17 +300,88 @@ class AccessFilterTest {
         }
         assertThat(audit)
                 .containsExactly(
-                        "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1",
+                        "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1: answered 200",
                         "WARN refused GET /eureka/apps from an anonymous caller at 127.0.0.1 with 401: this registry asks who calls: put"
                                 + " NAME:SECRET@ before the host in its URL",
                         "WARN refused PUT /eureka/apps/C%0AART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not C?ART",
                         "DEBUG refused PUT /eureka/apps/CART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not CART",
-                        "WARN refused GET /eureka/apps from 'sh?op' at 127.0.0.1 with 401: this name and secret are not"
+                        "WARN refused GET /eureka/apps from a caller with an unknown name at 127.0.0.1 with 401: this name and secret are not"
                                 + " known here",
                         "WARN refused GET /eureka/apps from 'orders' at 127.0.0.1 with 401: this name and secret are not"
                                 + " known here");
+    }
+
+    private static HttpAnswer post(SteeredNode node, String path, String body, String caller) {
+        return node.send(
+                "POST", path, body, "Content-Type", "application/json", "Authorization", AccessList.basic(caller));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void audit_lines_have_the_instance_and_the_outcome(boolean withLane) {
+        AccessList list =
+                new AccessList(folder).add("orders", "register=ORDERS").add("ops", "admin");
+        String body =
+                new String(EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        String batch = "{\"renewals\":[{\"app\":\"ORDERS\",\"id\":\"o-1\"},{\"app\":\"CART\",\"id\":\"c-1\"}]}";
+        try (SteeredNode node = SteeredNode.of(list.settings(), withLane)) {
+            post(node, "/eureka/apps/ORDERS", body, "ops").expect(204);
+            post(node, "/api/v1/renewals", batch, "ops").expect(200);
+            post(node, "/api/v1/renewals", batch, "orders").expect(200);
+            post(node, "/eureka/apps/ORDERS?ephemeral=false", body.replace("o-1", "o-2"), "ops")
+                    .expect(204);
+            send(node, "DELETE", "/eureka/apps/NONE/none", "ops").expect(404);
+        }
+        assertThat(audit)
+                .containsExactly(
+                        "INFO POST /eureka/apps/ORDERS (ORDERS/o-1) by 'ops' at 127.0.0.1: answered 204",
+                        "INFO POST /api/v1/renewals (ORDERS/o-1 200, CART/c-1 404) by 'ops' at 127.0.0.1: answered 200",
+                        "WARN refused POST /api/v1/renewals (CART/c-1) from 'orders' at 127.0.0.1 with 403: 'orders' may"
+                                + " write ORDERS, not CART",
+                        "INFO POST /eureka/apps/ORDERS?ephemeral=false (ORDERS/o-2) by 'ops' at 127.0.0.1: answered 204",
+                        "INFO DELETE /eureka/apps/NONE/none by 'ops' at 127.0.0.1: answered 404");
+    }
+
+    @Test
+    void an_operator_who_leaves_before_the_answer_is_audited() throws IOException {
+        try (SteeredNode node =
+                SteeredNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
+            try (HttpConnection leaving = new HttpConnection(node.port())) {
+                leaving.send("POST /eureka/apps/ORDERS HTTP/1.1\r\nHost: h\r\nContent-Length: 9\r\n"
+                        + "Expect: 100-continue\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n");
+                assertThat(leaving.read().status()).isEqualTo(100);
+                assertThat(audit).isEmpty();
+            }
+            Eventually.asserted(() -> assertThat(audit)
+                    .anyMatch(line -> line.startsWith("INFO POST /eureka/apps/ORDERS by 'ops' at 127.0.0.1: ")));
+        }
+    }
+
+    @Test
+    void an_error_in_the_access_file_shows_in_warnings_and_metrics_until_it_is_corrected() throws IOException {
+        AccessList list = new AccessList(folder).add("page", "read");
+        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+            assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 0");
+
+            Files.writeString(list.path(), "\nops my-password sha256:" + "a".repeat(64));
+
+            Eventually.asserted(() -> assertThat(
+                            send(node, "GET", "/api/v1/cluster", "page").json().path("warnings"))
+                    .singleElement()
+                    .asString()
+                    .contains("access.file: " + list.path() + ", line 2: this version was refused")
+                    .doesNotContain("my-password"));
+            assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 1");
+
+            list.add("ops", "admin");
+
+            Eventually.asserted(() -> assertThat(
+                            send(node, "GET", "/api/v1/cluster", "page").json().path("warnings"))
+                    .isEmpty());
+            assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 0");
+        }
     }
 
     @Test

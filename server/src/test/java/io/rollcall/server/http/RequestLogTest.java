@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.rollcall.server.access.GeneratedSecret;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +111,29 @@ class RequestLogTest {
             node.put("/eureka/apps/CART/c-1").expect(401);
             assertThat(nextLine()).startsWith("PUT /eureka/apps/CART/c-1 401 ").endsWith("B MS 127.0.0.1 -");
         }
+    }
+
+    @Test
+    void a_secret_in_place_of_a_name_is_not_logged() {
+        Map<String, String> settings =
+                new TreeMap<>(new AccessList(folder).add("orders", "read").settings());
+        settings.put("log.requests", "true");
+        try (SteeredNode node = SteeredNode.of(settings, true)) {
+            assertThat(loggedName(node, "orders-secret", "orders")).isEqualTo("?");
+            assertThat(loggedName(node, "orders", "wrong")).isEqualTo("orders");
+        }
+        try (SteeredNode open = new SteeredNode("log.requests=true")) {
+            assertThat(loggedName(open, "password", "")).isEqualTo("?");
+            assertThat(loggedName(open, GeneratedSecret.generate(new Random(1)), "orders"))
+                    .isEqualTo("?");
+            assertThat(loggedName(open, "orders", "password")).isEqualTo("orders");
+        }
+    }
+
+    private String loggedName(SteeredNode node, String name, String secret) {
+        node.get("/eureka/apps", "Authorization", AccessList.basic(name, secret));
+        String line = nextLine();
+        return line.substring(line.lastIndexOf(' ') + 1);
     }
 
     @Test

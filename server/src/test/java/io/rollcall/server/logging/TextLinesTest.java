@@ -32,8 +32,10 @@ class TextLinesTest {
     }
 
     private List<String> lines(LoggingEvent event) {
-        ConsoleAppender<ILoggingEvent> console = (ConsoleAppender<ILoggingEvent>)
-                context.getLogger(Logger.ROOT_LOGGER_NAME).iteratorForAppenders().next();
+        ConsoleAppender<ILoggingEvent> console =
+                (ConsoleAppender<ILoggingEvent>) context.getLogger(Logger.ROOT_LOGGER_NAME)
+                        .iteratorForAppenders()
+                        .next();
         return new String(console.getEncoder().encode(event), StandardCharsets.UTF_8)
                 .lines()
                 .toList();

@@ -2,14 +2,14 @@ package io.rollcall.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.config.Keys;
 import io.rollcall.client.tls.PemFile;
-import java.security.cert.X509Certificate;
-import java.io.IOException;
 import io.rollcall.server.config.Config;
+import io.rollcall.server.config.Keys;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -69,8 +69,10 @@ class CertificateWarningsTest {
     @Test
     void a_short_lived_certificate_warns_in_the_last_quarter_of_its_life() throws IOException {
         TestIdentity twelveDays = authority.issue("node", "ip:10.0.0.1", 2);
-        Instant end =
-                PemFile.certificates(twelveDays.certificate()).get(0).getNotAfter().toInstant();
+        Instant end = PemFile.certificates(twelveDays.certificate())
+                .get(0)
+                .getNotAfter()
+                .toInstant();
         CertificateWarnings warnings = warnings(twelveDays);
 
         now = end.minus(Duration.ofDays(3)).minusSeconds(1);

@@ -11,6 +11,7 @@ import io.rollcall.server.api.ChangeResponses;
 import io.rollcall.server.api.Parameters;
 import io.rollcall.server.api.RequestBodies;
 import io.rollcall.server.format.EurekaXml;
+import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.Problem;
 import io.rollcall.server.http.ProblemException;
 import io.rollcall.server.http.RoutePolicy;
@@ -64,6 +65,7 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Inst
             throw ProblemException.badRequest("Mismatched appName, expecting " + expected + " but was "
                     + incoming.key().app());
         }
+        BodyAccess.require(request.getRequest(), incoming.instance());
         RegistrationOptions asked = new RegistrationOptions(
                 Parameters.mode(ephemeral), Parameters.caller(request).address());
         return ChangeResponses.answer(registry.register(incoming, asked, origin), REGISTERED);

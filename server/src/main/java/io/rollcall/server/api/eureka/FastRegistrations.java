@@ -7,6 +7,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.server.api.Parameters;
+import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.ClientAddress;
 import io.rollcall.server.http.FastPath;
 import io.rollcall.server.http.HeaderBytes;
@@ -46,13 +47,15 @@ record FastRegistrations(Registry registry, InstantSource wall) implements FastP
         RegistrationOptions asked = new RegistrationOptions(
                 query.isNull() ? Optional.empty() : Optional.of(Mode.PERSISTENT),
                 ClientAddress.of(request.getConnection()));
-        return PlainChanges.by(request, () -> register(application, body, asked));
+        return PlainChanges.by(request, () -> register(request, application, body, asked));
     }
 
-    private @Nullable Reply register(String application, byte[] body, RegistrationOptions asked) {
+    private @Nullable Reply register(
+            HttpRequestPacket request, String application, byte[] body, RegistrationOptions asked) {
         try {
             RegisteredInstance incoming = EurekaJson.readRegistration(body, wall.millis());
-            if (!incoming.key().app().equals(InstanceKey.appName(application))) {
+            if (!incoming.key().app().equals(InstanceKey.appName(application))
+                    || !BodyAccess.permits(request, incoming.instance())) {
                 return null;
             }
             if (asked.mode().isEmpty() && registry.registerEphemeral(incoming)) {

@@ -2,6 +2,7 @@ package io.rollcall.server.api.v1;
 
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.api.ChangeResponses;
 import io.rollcall.server.api.JsonResponse;
@@ -11,6 +12,7 @@ import io.rollcall.server.backup.BackupEntry;
 import io.rollcall.server.backup.BackupWriter;
 import io.rollcall.server.backup.EntryRestorer;
 import io.rollcall.server.backup.RestoreReport;
+import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.BodyLimit;
 import io.rollcall.server.http.ProblemException;
 import io.rollcall.server.http.RoutePolicy;
@@ -24,6 +26,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +62,15 @@ public record BackupResource(Registry registry, InstantSource wall) {
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES, body = BodyLimit.BATCH)
     public CompletionStage<Response> restore(@Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
-        return new EntryRestorer(registry)
-                .restore(BackupEntry.readAll(RequestBodies.document(request, body)))
-                .thenApply(BackupResource::response);
+        List<BackupEntry> entries = BackupEntry.readAll(RequestBodies.document(request, body));
+        AuditedChange audited = BodyAccess.audited(request.getRequest());
+        return new EntryRestorer(registry).restore(entries).thenApply(report -> {
+            if (audited != null) {
+                audited.concerns(report.restored() + " of " + entries.size() + " restored");
+                entries.forEach(entry -> audited.concerns(entry.key().toString()));
+            }
+            return response(report);
+        });
     }
 
     private static Response response(RestoreReport report) {

@@ -21,6 +21,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,9 +56,17 @@ public record ClusterResource(Supplier<ClusterReport> current, @Nullable AccessC
             json.writeNumberField("liveBytes", heap.liveBytes());
             json.writeNumberField("maxBytes", heap.maxBytes());
             json.writeEndObject();
-            JsonResponse.writeStrings(json, "warnings", report.tls().warnings());
+            JsonResponse.writeStrings(json, "warnings", warnings(report));
             JsonResponse.writeCounts(json, "counters", view.counters());
         });
+    }
+
+    private List<String> warnings(ClusterReport report) {
+        List<String> warnings = new ArrayList<>(report.tls().warnings());
+        if (access != null) {
+            access.warning().ifPresent(warnings::add);
+        }
+        return warnings;
     }
 
     private void writeAccess(JsonGenerator json) throws IOException {

@@ -6,6 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.RequestOutcome;
 import io.rollcall.server.access.Role;
@@ -13,6 +14,7 @@ import io.rollcall.server.api.ChangeResponses;
 import io.rollcall.server.api.JsonResponse;
 import io.rollcall.server.api.Parameters;
 import io.rollcall.server.api.RequestBodies;
+import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.Problem;
 import io.rollcall.server.http.ProblemException;
 import io.rollcall.server.http.RoutePolicy;
@@ -110,6 +112,7 @@ public final class NativeInstanceResource {
         if (!incoming.key().equals(key)) {
             throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + key);
         }
+        BodyAccess.require(request.getRequest(), incoming.instance());
         RegistrationOptions asked = new RegistrationOptions(
                 Parameters.mode(ephemeral), Parameters.caller(request).address());
         Mode mode = registry.mode(incoming.instance(), asked);
@@ -203,11 +206,18 @@ public final class NativeInstanceResource {
     public CompletionStage<Response> mode(
             @PathParam("app") String app,
             @PathParam("id") String id,
-            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
+            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
+            @Context Request request) {
         Mode mode = Parameters.mode(ephemeral)
                 .orElseThrow(() ->
                         ProblemException.badRequest("say which mode it is to have: ephemeral=true or ephemeral=false"));
-        return answer(registry.persistent().changeMode(new InstanceKey(app, id), mode));
+        InstanceKey key = new InstanceKey(app, id);
+        LiveInstance held = registry.get(key);
+        if (held != null && mode == Mode.PERSISTENT) {
+            // A persistent entry would keep a foreign virtual address for ever.
+            BodyAccess.require(request.getRequest(), held.encoded().instance());
+        }
+        return answer(registry.persistent().changeMode(key, mode));
     }
 
     private CompletionStage<Response> answer(ChangeResult decided) {

@@ -1,12 +1,13 @@
 package io.rollcall.server.api.v1;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.RequestOutcome;
-import io.rollcall.server.access.Identity;
+import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.api.JsonResponse;
 import io.rollcall.server.api.RequestBodies;
-import io.rollcall.server.http.Admission;
+import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.BodyLimit;
 import io.rollcall.server.http.RoutePolicy;
 import io.rollcall.server.http.WorkerPool;
@@ -16,6 +17,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Set;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Renews many instances, each with a status of its own. A malformed request renews none. */
@@ -26,10 +28,15 @@ public record RenewalsResource(Registry registry) {
     public Response renew(@Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
         List<Renewal> renewals = Renewal.readAll(RequestBodies.document(request, body));
-        Identity sender = Admission.identity(request.getRequest());
+        Set<InstanceKey> refused =
+                BodyAccess.refused(request.getRequest(), renewals.stream().map(Renewal::key));
+        AuditedChange audited = BodyAccess.audited(request.getRequest());
         return JsonResponse.of(json -> JsonResponse.writeObjects(json, "results", renewals, renewal -> {
-            boolean isAllowed = sender == null || sender.mayChange(renewal.key().app());
-            json.writeNumberField("status", isAllowed ? renew(renewal) : 403);
+            int status = refused.contains(renewal.key()) ? 403 : renew(renewal);
+            json.writeNumberField("status", status);
+            if (audited != null) {
+                audited.concerns(renewal.key() + " " + status);
+            }
         }));
     }
 
