@@ -10,7 +10,9 @@ record CancelCommand() implements Command {
     @Override
     public CommandSpec spec() {
         return InstanceClient.addOptions(Options.command(
-                "cancel", "Removes an instance. It comes back if its client still runs, and the output says so."));
+                        "cancel",
+                        "Removes an instance. It comes back if its client still runs, and the output says so.")
+                .aliases("deregister"));
     }
 
     @Override

@@ -40,18 +40,20 @@ public final class Commands {
               access                   lists and changes who may use a node
               config                   prints the settings in force and their sources
               doctor                   finds what keeps a node or cluster from working
-              cluster                  shows nodes, links and what is wrong
+              cluster, status          shows nodes, links and what is wrong
               raft                     shows or changes who stores persistent entries
               snapshot                 saves and restores all persistent entries
             Instances:
-              ls, get, watch           list, show and follow instances
+              ls, list, get, watch     list, show and follow instances
               why                      says why callers see an instance, or do not
-              register                 keeps one registered while a program runs
-              override, drain, cancel  set a status, take out of service, remove
+              register                 registers a program, or a persistent entry
+              override, drain          set a status, take out of service
+              cancel, deregister       remove an instance
               import, diff             copy from another registry, compare two
             Help:
               help                     explains a command; help settings: all settings
-              completion               completes commands in bash, zsh and fish""";
+              completion               completes commands in bash, zsh and fish
+              version                  prints the version""";
 
     private final Command serve;
     private final Map<String, Command> commands = new LinkedHashMap<>();
@@ -78,7 +80,9 @@ public final class Commands {
             commands.put(each.name(), command);
             spec.addSubcommand(each.name(), each);
         }
-        rollcall = new CommandLine(spec).setExpandAtFiles(false);
+        rollcall = new CommandLine(spec)
+                .setExpandAtFiles(false)
+                .setDefaultValueProvider(Options.defaultsFrom(environment));
     }
 
     private List<Command> all(Map<String, String> environment) {
@@ -91,6 +95,7 @@ public final class Commands {
                 new ConfigCommand(environment),
                 new DoctorCommand(environment),
                 new ClusterCommand(),
+                new StatusCommand(),
                 new ListCommand(),
                 new GetCommand(),
                 new WhyCommand(),
@@ -99,11 +104,12 @@ public final class Commands {
                 new OverrideCommand(),
                 new DrainCommand(),
                 new CancelCommand(),
-                new ImportCommand(),
-                new DiffCommand(),
+                new ImportCommand(environment),
+                new DiffCommand(environment),
                 new RaftCommand(),
                 new SnapshotCommand(),
                 new CompletionCommand(),
+                new VersionCommand(),
                 new HelpCommand());
     }
 

@@ -2,7 +2,6 @@ package io.rollcall.server.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -24,15 +23,16 @@ record CompletedCommand(List<String> path, String description, List<String> word
     private static void add(CommandSpec spec, List<String> path, List<CompletedCommand> all) {
         List<String> words = new ArrayList<>();
         int place = all.size();
-        for (CommandLine command : spec.subcommands().values()) {
+        // An alias is a further key of the same command.
+        spec.subcommands().forEach((name, command) -> {
             CommandSpec below = command.getCommandSpec();
             if (!below.usageMessage().hidden()) {
-                words.add(below.name());
+                words.add(name);
                 List<String> longer = new ArrayList<>(path);
-                longer.add(below.name());
+                longer.add(name);
                 add(below, longer, all);
             }
-        }
+        });
         for (PositionalParamSpec argument : spec.positionalParameters()) {
             if (argument.completionCandidates() != null) {
                 argument.completionCandidates().forEach(words::add);

@@ -7,11 +7,12 @@ import io.rollcall.server.migration.RegistryAddress;
 import io.rollcall.server.migration.RegistryDiff;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code rollcall diff}: compares two registries. */
-record DiffCommand() implements Command {
+record DiffCommand(Map<String, String> environment) implements Command {
     private static final Key<Duration> FOR =
             Key.duration("for", "10s", "0s", "1h", "How long both must be equal without a break.");
     private static final Key<Duration> TIMEOUT =
@@ -39,8 +40,8 @@ record DiffCommand() implements Command {
         NodeAccess access = NodeAccess.of(parsed);
         RegistryDiff diff = new RegistryDiff(
                 access.http(Options.read(parsed, ImportCommand.WITHIN)), console, parsed.hasMatchedOption("--json"));
-        RegistryAddress first = access.address("FIRST", parsed.matchedPositionalValue(0, ""));
-        RegistryAddress second = access.address("SECOND", parsed.matchedPositionalValue(1, ""));
+        RegistryAddress first = access.anyRegistry("FIRST", parsed.matchedPositionalValue(0, ""), environment);
+        RegistryAddress second = access.anyRegistry("SECOND", parsed.matchedPositionalValue(1, ""), environment);
         if (parsed.hasMatchedOption("--watch")) {
             return diff.watch(first, second, Options.read(parsed, FOR), Options.read(parsed, TIMEOUT));
         }

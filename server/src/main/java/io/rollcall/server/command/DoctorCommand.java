@@ -3,6 +3,7 @@ package io.rollcall.server.command;
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.server.config.CommandVariable;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.InvalidConfigException;
 import io.rollcall.server.config.Keys;
@@ -37,7 +38,10 @@ record DoctorCommand(Map<String, String> environment) implements Command {
                 Set.of());
         NodeAccess.addOptions(spec)
                 .addOption(Options.text(
-                        NodeClient.AT, "URL", "Running nodes to ask and compare, with commas between. Default: none."))
+                        NodeClient.AT,
+                        "URL",
+                        "Running nodes to ask and compare, with commas between. Default: "
+                                + CommandVariable.AT.variable() + ", or none."))
                 .addOption(NodeClient.json());
         Options.exitCodes(spec, "no problem", "problems", "could not look, or an argument is wrong");
         return spec;
@@ -55,7 +59,7 @@ record DoctorCommand(Map<String, String> environment) implements Command {
         // The findings say the same as warnings in the log of a starting node.
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.ERROR);
         Doctor doctor = new Doctor(config, console.wall(), new SecureRandom());
-        boolean asksNodes = parsed.hasMatchedOption(NodeClient.AT);
+        boolean asksNodes = Options.given(parsed, CommandVariable.AT).isPresent();
         if (found.isEmpty() && (!asksNodes || isConfigured(config))) {
             found.addAll(doctor.examineConfig());
         }

@@ -1,16 +1,18 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.config.CommandVariable;
 import io.rollcall.server.config.Key;
 import io.rollcall.server.console.Console;
 import io.rollcall.server.migration.RegistryAddress;
 import io.rollcall.server.migration.RegistryImport;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code rollcall import}: copies the instances of another registry to a node. */
-record ImportCommand() implements Command {
+record ImportCommand(Map<String, String> environment) implements Command {
     /** Time limit for each answer. */
     static final Key<Duration> WITHIN =
             Key.duration("within", "30s", "100ms", "10m", "The time in which an answer must be there whole.");
@@ -26,7 +28,11 @@ record ImportCommand() implements Command {
                 "a registry cannot be read, or stopped answering");
         return NodeAccess.addOptions(spec)
                 .addOption(Options.text("--from", "URL", "The registry to read.", true))
-                .addOption(Options.text("--to", "URL", "The registry to fill. Default " + NodeClient.LOCAL_NODE + "."))
+                .addOption(Options.text(
+                        "--to",
+                        "URL",
+                        "The registry to fill. Default: the first node of " + CommandVariable.AT.variable() + ", or "
+                                + NodeClient.LOCAL_NODE + "."))
                 .addOption(Options.flag(
                         "--dry-run", "Lists what would come over, and what is odd about it; changes nothing."))
                 .addOption(Options.duration(WITHIN))
@@ -38,11 +44,13 @@ record ImportCommand() implements Command {
         NodeAccess access = NodeAccess.of(parsed);
         RegistryImport registryImport = new RegistryImport(
                 access.http(Options.read(parsed, WITHIN)), console, parsed.hasMatchedOption(NodeClient.JSON));
-        RegistryAddress from = access.address("--from", parsed.matchedOptionValue("--from", ""));
-        RegistryAddress to = access.address("--to", parsed.matchedOptionValue("--to", NodeClient.LOCAL_NODE));
+        RegistryAddress from = access.anyRegistry("--from", parsed.matchedOptionValue("--from", ""), environment);
+        Optional<RegistryAddress> to = parsed.hasMatchedOption("--to")
+                ? Optional.of(access.anyRegistry("--to", parsed.matchedOptionValue("--to", ""), environment))
+                : access.ownNodes(environment).stream().findFirst();
         if (parsed.hasMatchedOption("--dry-run")) {
-            return registryImport.dryRun(from, parsed.hasMatchedOption("--to") ? Optional.of(to) : Optional.empty());
+            return registryImport.dryRun(from, to);
         }
-        return registryImport.run(from, to);
+        return registryImport.run(from, to.orElseGet(() -> access.address("--to", NodeClient.LOCAL_NODE)));
     }
 }

@@ -8,22 +8,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code rollcall ls}: lists applications, or the instances of one. */
 record ListCommand() implements Command {
     @Override
     public CommandSpec spec() {
-        CommandSpec spec = Options.command("ls", "Lists all applications, or the instances of one.");
+        CommandSpec spec = Options.command("ls", "Lists all applications, or the instances of one.")
+                .aliases("list");
         return NodeClient.addOptions(spec)
-                .addPositional(PositionalParamSpec.builder()
-                        .index("0")
-                        .arity("0..1")
-                        .paramLabel("APP")
-                        .type(String.class)
-                        .description("Name of an application, in any letter case.")
-                        .build());
+                .addPositional(Options.optionalArgument(0, "APP", "Name of an application, in any letter case."));
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.config.CommandVariable;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.doctor.ClockReading;
 import io.rollcall.server.migration.RegistryAddress;
@@ -33,7 +34,7 @@ final class NodeClient {
     /** The node that commands address by default. */
     static final String LOCAL_NODE = "http://127.0.0.1:8761";
 
-    static final String AT = "--at";
+    static final String AT = CommandVariable.AT.option();
     static final String JSON = "--json";
 
     /** For requests that a node answers at once. */
@@ -70,32 +71,16 @@ final class NodeClient {
         spec.addOption(Options.text(
                 AT,
                 "URL",
-                "A node. Of several, with commas between, the first that answers is asked.%nDefault: " + LOCAL_NODE));
+                "A node. Of several, with commas between, the first that answers is asked.%nDefault: "
+                        + CommandVariable.AT.variable() + ", or " + LOCAL_NODE));
         return NodeAccess.addOptions(spec);
     }
 
     /** @param within timeout for an answer of one node */
     static NodeClient of(ParseResult parsed, Duration within) {
         NodeAccess access = NodeAccess.of(parsed);
-        List<RegistryAddress> addresses = Arrays.stream(
-                        parsed.matchedOptionValue(AT, LOCAL_NODE).split(",", -1))
-                .filter(url -> !url.isBlank())
-                .map(url -> access.address(AT, withScheme(url.strip(), access)))
-                .toList();
-        if (addresses.isEmpty()) {
-            throw new CommandFailedException(AT + " names no node; use a URL such as " + LOCAL_NODE);
-        }
-        return new NodeClient(access, access.http(within), addresses);
-    }
-
-    /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */
-    private static String withScheme(String url, NodeAccess access) {
-        if (url.contains("://") || url.contains("@")) {
-            return url;
-        }
-        boolean isSecured =
-                access.credentials().isPresent() || access.trustedPath().isPresent();
-        return (isSecured ? "https://" : "http://") + url;
+        Options.Given at = Options.given(parsed, CommandVariable.AT).orElse(new Options.Given(AT, LOCAL_NODE));
+        return new NodeClient(access, access.http(within), access.nodes(at.source(), at.value()));
     }
 
     /** Joins names to a path, each of them encoded. */
@@ -165,12 +150,12 @@ final class NodeClient {
         return answer.status == 404 ? Optional.empty() : Optional.of(answer.json);
     }
 
-    /** Same as {@link #ask} with method POST, with a JSON document as the body. */
-    JsonNode post(String path, byte[] document) {
+    /** Same as {@link #ask} with a JSON document as the body. */
+    JsonNode ask(String method, String path, byte[] document) {
         return orRefused(first(address -> {
             HttpRequest.Builder request = request(address, API + path)
                     .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(document));
+                    .method(method, HttpRequest.BodyPublishers.ofByteArray(document));
             return accepted(address, read(address, exchange(address, request)));
         }));
     }

@@ -1,11 +1,14 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.config.CommandVariable;
 import io.rollcall.server.config.Key;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
@@ -65,6 +68,33 @@ final class Options {
 
     static Duration read(ParseResult parsed, Key<Duration> key) {
         return key.read(parsed.matchedOptionValue("--" + key.name(), key.fallback()), "flag --" + key.name());
+    }
+
+    /** The value of an option, and the option or variable that gave it. */
+    record Given(String source, String value) {}
+
+    /** Reads an option whose default comes from an environment variable. */
+    static Optional<Given> given(ParseResult parsed, CommandVariable variable) {
+        String source = parsed.hasMatchedOption(variable.option()) ? variable.option() : variable.variable();
+        String value = parsed.commandSpec().findOption(variable.option()).getValue();
+        return Optional.ofNullable(value).map(text -> new Given(source, text));
+    }
+
+    /** Supplies the defaults that {@link #given} reads. Doubles each $, because picocli expands variables in defaults. */
+    static IDefaultValueProvider defaultsFrom(Map<String, String> environment) {
+        return argument -> argument instanceof OptionSpec option
+                ? CommandVariable.ofOption(option.longestName())
+                        .flatMap(variable -> variable.in(environment))
+                        .map(value -> value.replace("$", "$$"))
+                        .orElse(null)
+                : null;
+    }
+
+    static PositionalParamSpec optionalArgument(int index, String label, String description) {
+        return argument(index, label, description).toBuilder()
+                .arity("0..1")
+                .required(false)
+                .build();
     }
 
     static PositionalParamSpec argument(int index, String label, String description) {

@@ -3,15 +3,18 @@ package io.rollcall.server.command;
 import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.access.Identity;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,21 +26,28 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code rollcall register}: keeps an instance registered until it is stopped, or while a program runs. */
+/** {@code rollcall register}: keeps an instance registered until it is stopped or while a program runs, or stores a persistent entry. */
 record RegisterCommand() implements Command {
     private static final String ID = "--id";
     private static final String PORT = "--port";
     private static final String HOST = "--host";
     private static final String METADATA = "--metadata";
     private static final String NOW = "--now";
+    private static final String IP = "--ip";
+    private static final String PERSISTENT = "--persistent";
+
+    /** A node's first persistent write waits up to 30 s for the Raft engine. */
+    private static final Duration TIMEOUT_OF_ENTRY = Duration.ofMinutes(1);
 
     @Override
     public CommandSpec spec() {
         CommandSpec spec = Options.command(
                 "register",
                 "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
-                        + " registers once the port answers, and ends with the program's exit code.",
-                "Example: register shop --id shop-1 --port 8000 -- python3 -m http.server");
+                        + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an entry that needs no renewals, and ends.",
+                "Examples:",
+                "  register shop --id shop-1 --port 8000 -- python3 -m http.server",
+                "  register db --id db-1 --host db.example --port 5432 --persistent");
         return NodeClient.addAddressOptions(spec)
                 .addPositional(Options.argument(0, "APP", "Name of the application."))
                 .addPositional(PositionalParamSpec.builder()
@@ -54,6 +64,7 @@ record RegisterCommand() implements Command {
                         HOST,
                         "HOST",
                         "Where others reach it. Default: the address from which this machine asks the node."))
+                .addOption(Options.text(IP, "ADDRESS", "Its IP address. Default: that of the host."))
                 .addOption(OptionSpec.builder(METADATA)
                         .paramLabel("KEY=VALUE")
                         .type(List.class)
@@ -61,7 +72,9 @@ record RegisterCommand() implements Command {
                         .arity("1")
                         .description("An entry of the metadata. Repeat the option for more.")
                         .build())
-                .addOption(Options.flag(NOW, "Registers at once, without waiting for the port."));
+                .addOption(Options.flag(NOW, "Registers at once, without waiting for the port."))
+                .addOption(Options.flag(
+                        PERSISTENT, "Stores or replaces a persistent entry, which stays until it is cancelled."));
     }
 
     @Override
@@ -69,20 +82,41 @@ record RegisterCommand() implements Command {
         InstanceKey key = InstanceClient.key(parsed.matchedPositionalValue(0, ""), parsed.matchedOptionValue(ID, ""));
         int port = port(parsed.matchedOptionValue(PORT, ""));
         Map<String, String> metadata = metadata(parsed.matchedOptionValue(METADATA, List.of()));
-        NodeClient node = NodeClient.of(parsed, NodeClient.TIMEOUT);
+        List<String> command = parsed.matchedPositionalValue(1, List.of());
+        boolean isPersistent = parsed.hasMatchedOption(PERSISTENT);
+        if (isPersistent && !command.isEmpty()) {
+            throw new CommandFailedException(
+                    PERSISTENT + " runs no program, because the entry would outlast it; leave one of them out");
+        }
+        NodeClient node = NodeClient.of(parsed, isPersistent ? TIMEOUT_OF_ENTRY : NodeClient.TIMEOUT);
         InetAddress address = address(parsed, node);
-        String host = parsed.matchedOptionValue(HOST, address.getHostAddress());
-        requirePermission(node, key, console);
+        String host = parsed.matchedOptionValue(HOST, parsed.matchedOptionValue(IP, address.getHostAddress()));
         Instance instance = Instance.of(key.app(), key.id(), host, address.getHostAddress(), new Port(port, true))
                 .withMetadata(metadata);
+        if (isPersistent) {
+            store(instance, node, console);
+            return 0;
+        }
+        requirePermission(node, key, console);
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.WARN);
         ClientSettings settings =
                 node.clientSettings().withoutLookUp().instance(instance).build();
-        List<String> command = parsed.matchedPositionalValue(1, List.of());
         Sidecar sidecar = new Sidecar(settings, instance, console);
         return command.isEmpty()
                 ? sidecar.run()
                 : sidecar.run(command, !parsed.hasMatchedOption(NOW), new PortProbe(address, port));
+    }
+
+    private static void store(Instance instance, NodeClient node, Console console) {
+        byte[] body = EurekaJson.registration(
+                instance.withLastDirtyTimestamp(console.wall().millis()));
+        node.ask("PUT", "instances/" + NodeClient.path(instance.app(), instance.id()) + "?ephemeral=false", body);
+        console.out()
+                .println(PrintedText.printable(instance.app() + " " + instance.id() + " is a persistent entry at "
+                        + HostAndPort.join(instance.hostName(), instance.port().number()) + "."));
+        console.out()
+                .println("To remove it: rollcall cancel " + PrintedText.argument(instance.app()) + " "
+                        + PrintedText.argument(instance.id()));
     }
 
     private static int port(String typed) {
@@ -107,17 +141,27 @@ record RegisterCommand() implements Command {
     }
 
     private static InetAddress address(ParseResult parsed, NodeClient node) {
-        if (!parsed.hasMatchedOption(HOST)) {
-            return node.ownAddress();
+        if (parsed.matchedOptionValue(HOST, "any").isBlank()) {
+            throw new CommandFailedException(HOST + " is empty");
         }
-        String host = parsed.matchedOptionValue(HOST, "");
+        if (parsed.hasMatchedOption(IP)) {
+            return resolve(parsed, IP, "");
+        }
+        return parsed.hasMatchedOption(HOST)
+                ? resolve(parsed, HOST, "; if only its callers know it, add " + IP)
+                : node.ownAddress();
+    }
+
+    private static InetAddress resolve(ParseResult parsed, String option, String advice) {
+        String host = parsed.matchedOptionValue(option, "");
         try {
             if (host.isBlank()) {
                 throw new UnknownHostException();
             }
             return InetAddress.getByName(host);
         } catch (UnknownHostException unknown) {
-            throw new CommandFailedException(HOST + ": the host '" + PrintedText.printable(host) + "' is not known");
+            throw new CommandFailedException(
+                    option + ": the host '" + PrintedText.printable(host) + "' is not known" + advice);
         }
     }
 

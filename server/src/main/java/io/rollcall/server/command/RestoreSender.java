@@ -69,7 +69,7 @@ final class RestoreSender {
     private JsonNode post(byte[] body) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return node.post("raft/entries", body);
+                return node.ask("POST", "raft/entries", body);
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED || attempt == MAX_TRIES) {
                     String message = failed.getMessage() + ". Before that, " + restored + " of " + total

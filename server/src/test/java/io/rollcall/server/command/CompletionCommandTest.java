@@ -60,6 +60,8 @@ class CompletionCommandTest {
             delimiter = '|',
             value = {
                 "rollcall do|doctor",
+                "rollcall dere|deregister",
+                "rollcall list --j|--json",
                 "rollcall raft st|status",
                 "rollcall access add --pa|--password",
                 "rollcall serve --port 1 --cluster-s|--cluster-secret-file",

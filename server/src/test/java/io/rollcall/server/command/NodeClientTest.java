@@ -12,11 +12,14 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.http.AccessList;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TlsMock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +89,80 @@ class NodeClientTest {
         node.stop();
 
         assertThat(run.code()).as(run.err()).isZero();
+    }
+
+    @Test
+    void variables_name_the_node_and_its_files_and_an_option_overrides_them(@TempDir Path folder) throws Exception {
+        TestAuthority authority = TestAuthority.create(folder, "authority");
+        Path credentials = Files.writeString(folder.resolve("a$$b${user.name}"), "ops:secret");
+        WireMockServer node = TlsMock.start(authority.issue("node"));
+        node.stubFor(get(anyUrl()).withBasicAuth("ops", "secret").willReturn(okJson("{}")));
+        Map<String, String> variables = Map.of(
+                "ROLLCALL_AT", "127.0.0.1:" + node.httpsPort(),
+                "ROLLCALL_CREDENTIALS_FILE", credentials.toString(),
+                "ROLLCALL_TRUSTED_FILE", authority.certificate().toString());
+        String closed = "https://127.0.0.1:" + Ports.free();
+
+        CommandRun list = CommandRun.of(variables, "ls");
+        CommandRun below = CommandRun.of(variables, "raft", "snapshot", "--at", closed);
+        CommandRun status = CommandRun.of(variables, "raft", "status");
+        node.stop();
+
+        assertThat(list.code()).as(list.err()).isZero();
+        assertThat(status.code()).as(status.err()).isZero();
+        assertFailed(below, 2, "cannot connect to " + closed.replace("//", "//***@"));
+    }
+
+    @Test
+    void a_message_names_the_variable_that_is_wrong_and_an_empty_one_is_not_set() {
+        for (String name : List.of("ROLLCALL_AT", "ROLLCALL_TRUSTED_FILE", "ROLLCALL_CREDENTIALS_FILE")) {
+            assertFailed(CommandRun.of(Map.of(name, ","), "ls"), 2, name);
+        }
+        try (RunningNode node = new RunningNode()) {
+            Map<String, String> variables = Map.of("ROLLCALL_AT", node.url(), "ROLLCALL_TRUSTED_FILE", "");
+            assertThat(CommandRun.of(variables, "ls").code()).isZero();
+        }
+    }
+
+    @Test
+    void import_and_diff_keep_the_credentials_of_the_variable_from_a_foreign_registry(@TempDir Path folder)
+            throws Exception {
+        AccessList access = new AccessList(folder).add("ops", "admin");
+        Path file = Files.writeString(folder.resolve("credentials"), "ops:" + AccessList.secret("ops"));
+        try (RunningNode own = new RunningNode("access.file=" + access.path());
+                RunningNode foreign = new RunningNode("access.file=" + access.path())) {
+            Map<String, String> variables =
+                    Map.of("ROLLCALL_AT", own.url(), "ROLLCALL_CREDENTIALS_FILE", file.toString());
+            String login = foreign.url().replace("//", "//ops:" + AccessList.secret("ops") + "@");
+            foreign.register(Instances.registered(Instances.up("SHOP", "s-1")));
+
+            assertThat(CommandRun.of(variables, "import", "--from", foreign.url())
+                            .err())
+                    .contains("401");
+            assertThat(CommandRun.of(variables, "diff", own.url(), foreign.url())
+                            .err())
+                    .contains(foreign.url(), "401");
+            assertThat(CommandRun.of(variables, "import", "--from", login).code())
+                    .isZero();
+            assertThat(CommandRun.of(variables, "diff", own.serviceUrl(), login).code())
+                    .isZero();
+            assertThat(own.instance("SHOP", "s-1")).isNotNull();
+        }
+    }
+
+    @Test
+    void the_words_of_other_tools_do_what_people_mean() {
+        try (RunningNode node = new RunningNode()) {
+            Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
+            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+
+            assertThat(CommandRun.of(at, "list")).isEqualTo(CommandRun.of(at, "ls"));
+            assertThat(CommandRun.of(at, "status").out()).contains("No problem is known.");
+            assertThat(CommandRun.of(at, "status", "shop").out()).startsWith("INSTANCE  STATUS");
+            assertThat(CommandRun.of(at, "status", "shop", "s-1").out()).startsWith("SHOP s-1");
+            assertThat(CommandRun.of(at, "deregister", "shop", "s-1").out()).startsWith("SHOP s-1 is removed.");
+        }
+        assertThat(CommandRun.of("version")).isEqualTo(CommandRun.of("--version"));
     }
 
     @Test

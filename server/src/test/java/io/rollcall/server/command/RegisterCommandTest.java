@@ -131,6 +131,24 @@ class RegisterCommandTest {
         }
     }
 
+    @Test
+    void a_persistent_entry_is_stored_and_replaced_and_the_command_ends() {
+        try (RunningNode node = new RunningNode("data-dir=" + folder)) {
+            String command = "register db --id db-1 --persistent --metadata zone=east --at " + node.url();
+
+            CommandRun first = CommandRun.of((command + " --port 1 --host db.invalid --ip 10.0.0.7").split(" ", -1));
+            CommandRun second = CommandRun.of((command + " --port 5432 --host 2001:db8::2").split(" ", -1));
+
+            assertThat(first.out()).as(first.err()).startsWith("DB db-1 is a persistent entry at db.invalid:1.");
+            assertThat(second.out().lines())
+                    .containsExactly(
+                            "DB db-1 is a persistent entry at [2001:db8::2]:5432.",
+                            "To remove it: rollcall cancel DB db-1");
+            assertThat(CommandRun.of("get", "db", "db-1", "--at", node.url()).out())
+                    .contains("port 5432", "a persistent entry stays", "zone=east");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -141,6 +159,8 @@ class RegisterCommandTest {
                 "register shop --id a --port many|--port: 'many' is not a port",
                 "register shop --id a --port 80 --metadata x|--metadata: 'x' is not of the form KEY=VALUE",
                 "register shop --id a --port 80 --host no.such.host.invalid|'no.such.host.invalid' is not known",
+                "register shop --id a --port 80 --host= --ip 10.0.0.7|--host is empty",
+                "register shop --id a --port 80 --persistent -- sh|--persistent runs no program",
                 "register shop --id a --port 80 --at NODE -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
