@@ -107,8 +107,10 @@ record ClientOperations(
         LiveInstance before = state.live().get(key);
         InstanceRecord held = state.table().live(key);
         if (held != null) {
-            boolean fromPeer = origin == RequestOrigin.EUREKA_PEER;
-            writer.remove(held, fromPeer ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
+            // A node could refute the eviction of a long lease by a request that it received hours ago.
+            boolean refutable =
+                    origin == RequestOrigin.EUREKA_PEER && state.longLease(key).isZero();
+            writer.remove(held, refutable ? TombstoneReason.EVICT : TombstoneReason.CANCEL);
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
         // would meanwhile show an instance as UP that an operator has taken out of service.

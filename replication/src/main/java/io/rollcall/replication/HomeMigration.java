@@ -15,7 +15,7 @@ final class HomeMigration {
     /** After this number of consecutive renewals, each in time, an instance has settled here. */
     private static final int RENEWALS = 8;
 
-    /** Longer than any lease. */
+    /** An instance that renews less often than this keeps its home. */
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(11);
 
     private long lastTick;

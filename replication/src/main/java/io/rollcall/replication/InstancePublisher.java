@@ -4,6 +4,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.CutLeases;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -11,7 +12,7 @@ import io.rollcall.replication.record.RegistryRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Makes leases and live instances consistent with the records. To be called after each change of a record. */
-record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordExpiry expiry) {
+record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordExpiry expiry, CutLeases cutLeases) {
     /** Updates the lease and the live instance to match the records. */
     void publish(InstanceKey key, Lease lease, ActionType action) {
         InstanceRecord record = state.table().requireInstance(key);
@@ -92,6 +93,7 @@ record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordEx
 
     /** Returns a lease that starts now, because this node received a registration or a change of metadata. */
     Lease startLease(InstanceKey key, EncodedInstance encoded, @Nullable LiveInstance before) {
+        cutLeases.asked(key, encoded.lease());
         long serviceUp = before == null ? 0 : before.lease().serviceUpAtMillis();
         return newLease(key, encoded, state.now(), state.wallMillis(), serviceUp);
     }

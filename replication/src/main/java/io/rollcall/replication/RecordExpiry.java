@@ -1,6 +1,8 @@
 package io.rollcall.replication;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.LongTombstones;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
@@ -9,12 +11,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Determines when tombstones, and overrides without a live instance, are old enough to be removed. */
 final class RecordExpiry {
     private final ReplicaState state;
     private final RecordTable table;
     private final ArrayDeque<Aging> tombstones = new ArrayDeque<>();
+    private final LongTombstones longTombstones = new LongTombstones();
     /** Overrides without a live instance, in the order in which they lost it. */
     private final LinkedHashMap<InstanceKey, Aging> leftOverrides = new LinkedHashMap<>();
 
@@ -25,12 +29,30 @@ final class RecordExpiry {
         this.table = state.table();
     }
 
-    /** Starts the retention time of a stored record, if it has one. */
+    /** Starts the retention time of a stored record, if it has one. Must precede the removal of a live instance. */
     void stored(RegistryRecord record) {
         if (!record.isLive()) {
             tombstones.add(new Aging(record, state.now()));
+            if (record instanceof InstanceRecord tombstone) {
+                keepForLongLease(tombstone);
+            }
         } else if (record instanceof OverrideRecord) {
             instanceGone(record.key());
+        }
+    }
+
+    /**
+     * This node may know the lease itself. Otherwise, for example after a restart, it believes the tombstone. Nodes of
+     * earlier releases write tombstones without the end of the lease.
+     */
+    private void keepForLongLease(InstanceRecord tombstone) {
+        long wall = state.wallMillis();
+        long stated = Math.max(tombstone.version().leaseEndMillis(), wall) - wall;
+        long millis = Math.max(
+                state.longLease(tombstone.key()).toMillis(),
+                Math.min(stated, ReplicaSettings.LONGEST_LEASE_ALLOWED.toMillis()));
+        if (millis > 0) {
+            longTombstones.keep(tombstone.key(), state.now() + TimeUnit.MILLISECONDS.toNanos(millis));
         }
     }
 
@@ -72,11 +94,25 @@ final class RecordExpiry {
     }
 
     void collectTombstones() {
+        endLongLeases();
         long before = state.now() - state.settings().tombstoneTtl().toNanos();
         for (Aging old = tombstones.peek(); old != null && old.since <= before; old = tombstones.peek()) {
             tombstones.remove();
-            table.remove(old.record);
-            state.count(ReplicationCounter.COLLECTED);
+            if (old.record instanceof OverrideRecord || !longTombstones.contains(old.record.key())) {
+                table.remove(old.record);
+                state.count(ReplicationCounter.COLLECTED);
+            }
+        }
+    }
+
+    /** Starts the usual retention time of the tombstones whose long lease is over. */
+    private void endLongLeases() {
+        long now = state.now();
+        for (InstanceKey key = longTombstones.takeEndingBy(now); key != null; key = longTombstones.takeEndingBy(now)) {
+            InstanceRecord record = table.instance(key);
+            if (record != null && !record.isLive()) {
+                tombstones.add(new Aging(record, now));
+            }
         }
     }
 }

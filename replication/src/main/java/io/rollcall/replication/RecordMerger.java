@@ -74,7 +74,7 @@ record RecordMerger(
         InstanceKey key = held.key();
         LiveInstance before = state.live().get(key);
         if (held instanceof InstanceRecord instance) {
-            if (before != null && !state.leases().expire(before.lease(), state.now())) {
+            if (before != null && isRenewedSinceRemoval(before.lease())) {
                 refute(instance.version(), before);
                 return;
             }
@@ -86,5 +86,16 @@ record RecordMerger(
         }
         state.live().countUnnamedChange(state.now());
         state.count(ReplicationCounter.DROPPED_ABSENT);
+    }
+
+    /**
+     * Whether a lease was renewed here after a removal whose tombstone is gone. A long lease may still run although
+     * its last renewal preceded a cancel.
+     */
+    private boolean isRenewedSinceRemoval(Lease lease) {
+        long now = state.now();
+        return now - state.leases().lastRenewal(lease)
+                        < state.settings().tombstoneTtl().toNanos()
+                && !state.leases().expire(lease, now);
     }
 }

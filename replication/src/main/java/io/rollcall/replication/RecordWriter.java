@@ -12,6 +12,7 @@ import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
+import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,9 @@ final class RecordWriter {
                     case MOVED -> Math.max(state.wallMillis(), old.life() + 1);
                     case EVICT, ORPHAN -> old.life();
                 };
-        Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, 0, old.home());
+        Duration longLease = state.longLease(held.key());
+        long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
+        Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());
         write(new InstanceRecord(held.key(), version, null, reason, table.nextDot()));
         publisher.remove(held.key());
     }

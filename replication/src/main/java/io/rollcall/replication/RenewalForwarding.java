@@ -34,7 +34,6 @@ final class RenewalForwarding {
     /** For instances whose home is this node, which other node forwarded the last renewal. */
     private final Map<InstanceKey, Forwarded> lastForwarded = new HashMap<>();
 
-    private final long keptNanos;
     private long lastCleanup;
 
     private record Forwarded(NodeId by, long at) {}
@@ -54,10 +53,6 @@ final class RenewalForwarding {
         this.cluster = cluster;
         this.identity = identity;
         this.merger = merger;
-        Duration silentHome = state.settings().silentHome();
-        this.keptNanos = silentHome.isZero()
-                ? 0
-                : silentHome.plus(state.settings().longestLease()).toNanos();
     }
 
     // At the node that receives a renewal
@@ -139,7 +134,7 @@ final class RenewalForwarding {
                 && instance != null
                 && identity.fenced() == null
                 && state.leases().renew(instance.lease(), state.now())) {
-            if (keptNanos > 0) {
+            if (!state.settings().silentHome().isZero()) {
                 lastForwarded.put(
                         renewal.key(), new Forwarded(sender, instance.lease().renewedAt()));
             }
@@ -162,7 +157,7 @@ final class RenewalForwarding {
         migration.tick(now);
         if (now - lastCleanup > CLEANUP_INTERVAL.toNanos()) {
             lastCleanup = now;
-            lastForwarded.values().removeIf(forwarded -> now - forwarded.at > keptNanos);
+            lastForwarded.keySet().removeIf(key -> state.leases().get(key) == null);
         }
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.distro.DigestTable;
 import io.rollcall.replication.lease.ActiveClock;
+import io.rollcall.replication.lease.CutLeases;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.lease.Protection;
@@ -96,7 +97,8 @@ public final class Replica {
         SilentHomes silentHomes = new SilentHomes(state);
         visibility = new VisibilityScan(state, silentHomes);
         expiry = new RecordExpiry(state);
-        InstancePublisher publisher = new InstancePublisher(state, visibility, expiry);
+        InstancePublisher publisher =
+                new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
         writer = new RecordWriter(state, publisher);
         leaseReport = new LeaseReport(state);
 

@@ -40,7 +40,7 @@ public record ReplicaSettings(
                         meaning =
                                 "How far ahead of this node's clock a client's timestamp may be and still be trusted.")
                 Duration maxClockSkew,
-        @Setting(value = "15m", meaning = "How long tombstones are kept; longer than the longest lease.")
+        @Setting(value = "15m", meaning = "How long tombstones are kept, in addition to a long lease.")
                 Duration tombstoneTtl,
         @Setting(value = "30m", meaning = "How long a hidden instance is kept, and an override without its instance.")
                 Duration orphanTtl,
@@ -52,10 +52,12 @@ public record ReplicaSettings(
 
     public static final ReplicaSettings DEFAULT = Settings.defaults(ReplicaSettings.class);
 
-    public ReplicaSettings {
-        if (tombstoneTtl.compareTo(longestLease) <= 0) {
-            throw new IllegalArgumentException("tombstones must be kept longer (" + tombstoneTtl
-                    + ") than the longest lease (" + longestLease + "), or a late renewal restores a removed instance");
-        }
+    /** The upper bound of {@link #longestLease} at any node. */
+    static final Duration LONGEST_LEASE_ALLOWED = Duration.ofDays(1);
+
+    /** Whether a lease that lasts this long after a renewal needs more than the usual time of a tombstone. */
+    boolean isLong(Duration lifetime) {
+        // The last quarter is the margin for renewals and writes that are on their way.
+        return lifetime.toNanos() > tombstoneTtl.toNanos() / 4 * 3;
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.replication.lease.ActiveClock;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.RecordTable;
+import java.time.Duration;
 import java.time.InstantSource;
 
 /**
@@ -33,6 +34,13 @@ record ReplicaState(
     /** Milliseconds since the epoch by this node's clock, for timestamps only. */
     long wallMillis() {
         return wall.millis();
+    }
+
+    /** How long a live instance lasts after a renewal if its lease is {@link ReplicaSettings#isLong long}; else zero. */
+    Duration longLease(InstanceKey key) {
+        LiveInstance instance = live.get(key);
+        Duration lifetime = instance == null ? Duration.ZERO : leases.lifetime(instance.lease());
+        return settings.isLong(lifetime) ? lifetime : Duration.ZERO;
     }
 
     void count(ReplicationCounter event) {

@@ -5,6 +5,7 @@ import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.settings.Settings;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
@@ -12,6 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** When a silent instance goes, and when it must not. */
 class LeaseExpiryTest {
+    private static final ReplicaSettings AT_MOST_TEN_MINUTES =
+            Settings.with(ReplicaSettings.DEFAULT, "longestLease", Duration.ofMinutes(10));
     private static final Duration NANO = Duration.ofNanos(1);
 
     private final TestNode node = new TestNode();
@@ -91,23 +94,23 @@ class LeaseExpiryTest {
 
     @Test
     void no_lease_is_longer_than_the_longest() {
-        node.register(up("a", 30, Integer.MAX_VALUE));
-        node.passSeconds(599);
-        node.renew("a");
-        node.passSeconds(599);
-        assertThat(node.has("a")).isTrue();
-        node.passSeconds(1);
-        assertThat(node.has("a")).isFalse();
-        node.register(up("a", 30, 7_200));
-        assertThat(node.said("a").lease().durationSeconds())
+        TestNode limited = new TestNode(AT_MOST_TEN_MINUTES);
+        limited.register(up("a", 30, Integer.MAX_VALUE));
+        limited.passSeconds(599);
+        limited.renew("a");
+        limited.passSeconds(599);
+        assertThat(limited.has("a")).isTrue();
+        limited.passSeconds(1);
+        assertThat(limited.has("a")).isFalse();
+        limited.register(up("a", 30, 7_200));
+        assertThat(limited.said("a").lease().durationSeconds())
                 .as("the terms are shown as the client gave them")
                 .isEqualTo(7_200);
     }
 
-    /** Or it would outlive the tombstones, and a late renewal elsewhere could raise the dead. */
     @Test
     void no_doubled_lease_is_longer_than_the_longest_either() {
-        TestNode doubling = TestNode.withEurekaDouble();
+        TestNode doubling = new TestNode(Settings.with(AT_MOST_TEN_MINUTES, "eurekaDoubleLease", true));
         doubling.register(up("a", 30, 400));
         doubling.renew("a");
         doubling.passSeconds(599);

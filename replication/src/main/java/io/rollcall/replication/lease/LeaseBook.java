@@ -23,6 +23,9 @@ public final class LeaseBook {
     /** Width of a slot of the wheel. It affects only how many leases are examined more than once. */
     private static final long SLOT_NANOS = Duration.ofMillis(100).toNanos();
 
+    /** Up to this length, a lease is extended for late renewals. A client with a longer one may never renew. */
+    private static final long LONGEST_EXTENDED_SECONDS = 600;
+
     private final ConcurrentHashMap<InstanceKey, Lease> leases = new ConcurrentHashMap<>();
     private final TreeMap<Long, Slot> wheel = new TreeMap<>();
     private final long mostNanos;
@@ -72,7 +75,9 @@ public final class LeaseBook {
         long twoIntervals = 2L * terms.renewalSeconds();
         boolean missesLateRenewals =
                 terms.durationSeconds() >= terms.renewalSeconds() && terms.durationSeconds() < twoIntervals;
-        return missesLateRenewals ? twoIntervals : terms.durationSeconds();
+        return missesLateRenewals
+                ? Math.max(terms.durationSeconds(), Math.min(twoIntervals, LONGEST_EXTENDED_SECONDS))
+                : terms.durationSeconds();
     }
 
     /** Adds a lease to this book: this node has become the home of its instance. */
@@ -104,8 +109,26 @@ public final class LeaseBook {
 
     /** Renews a lease, and returns false if it has ended. Any thread may call this method. */
     public boolean renew(Lease lease, long now) {
+        return lease.renew(now + datedAhead(lease));
+    }
+
+    /** Nanoseconds by which renewals are dated ahead to double a lease. */
+    private long datedAhead(Lease lease) {
+        if (!eurekaDouble) {
+            return 0;
+        }
         long duration = lease.duration().toNanos();
-        return lease.renew(eurekaDouble ? now + Math.min(duration, mostNanos - duration) : now);
+        return Math.min(duration, mostNanos - duration);
+    }
+
+    /** When a lease was last renewed here. With doubled leases, the result is too early after a registration. */
+    public long lastRenewal(Lease lease) {
+        return lease.renewedAt() - datedAhead(lease);
+    }
+
+    /** How long a lease lasts after a renewal. */
+    public Duration lifetime(Lease lease) {
+        return lease.duration().plusNanos(datedAhead(lease));
     }
 
     /** Ends the lease of an instance that is removed for a reason other than expiry. */

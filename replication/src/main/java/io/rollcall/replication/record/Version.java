@@ -12,7 +12,8 @@ import java.util.Comparator;
  * @param cancelled a cancel wins against a registration with the same timestamp
  * @param epoch increases with each operation of the registry, such as a change of home or a refuted eviction
  * @param tombstone an eviction wins against the live record of its epoch
- * @param contentHash breaks ties between concurrent writes
+ * @param contentHash breaks ties between concurrent writes. A tombstone has no content, and has its
+ *     {@link #leaseEndMillis} here, which nodes of earlier releases pass on unread
  * @param home the node that receives the instance's renewals and vouches for it; only this node evicts it
  */
 public record Version(
@@ -33,6 +34,11 @@ public record Version(
 
     public Version alive(long hash) {
         return new Version(dirty, life, false, epoch, false, hash, home);
+    }
+
+    /** For a tombstone of a long lease, when that lease ends at the latest, in milliseconds since the epoch; else 0. */
+    public long leaseEndMillis() {
+        return tombstone ? contentHash : 0;
     }
 
     @Override

@@ -278,7 +278,7 @@ final class PlantedFaults {
                                 "drop-not-refuted",
                                 "who renews here is dropped because it is absent elsewhere",
                                 "RecordMerger.java",
-                                "if (before != null && !state.leases().expire(before.lease(), state.now())) {",
+                                "if (before != null && isRenewedSinceRemoval(before.lease())) {",
                                 "if (before != null && instance == null) {")
                         .in(Bias.BURIED_APART));
     }

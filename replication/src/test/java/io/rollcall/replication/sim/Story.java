@@ -97,7 +97,10 @@ final class Story {
     // Clients
 
     RequestOutcome register(Machine at, String id, long stamp, String says) {
-        Instance instance = saying(up(id), says).withLastDirtyTimestamp(stamp);
+        return register(at, saying(up(id), says).withLastDirtyTimestamp(stamp));
+    }
+
+    RequestOutcome register(Machine at, Instance instance) {
         return replica(at).register(registered(instance), RequestOrigin.CLIENT);
     }
 

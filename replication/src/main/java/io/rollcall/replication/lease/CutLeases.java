@@ -1,0 +1,44 @@
+package io.rollcall.replication.lease;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.LeaseTerms;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs, once for each application, that {@code lease.longest} cuts its leases. Guarded by the
+ * {@link io.rollcall.replication.Replica}'s lock.
+ */
+public final class CutLeases {
+    private static final Logger log = LoggerFactory.getLogger(CutLeases.class);
+
+    /** Limits the memory for names. When it is full, an application may be logged again. */
+    private static final int MOST_REMEMBERED = 1_000;
+
+    private final long longestSeconds;
+    private final Set<String> logged = new HashSet<>();
+
+    public CutLeases(Duration longest) {
+        this.longestSeconds = longest.toSeconds();
+    }
+
+    /** Examines the terms that a registration at this node asks for. */
+    public void asked(InstanceKey key, LeaseTerms terms) {
+        if (terms.durationSeconds() <= longestSeconds || logged.contains(key.app())) {
+            return;
+        }
+        if (logged.size() == MOST_REMEMBERED) {
+            logged.clear();
+        }
+        logged.add(key.app());
+        log.warn(
+                "{} asks for a lease of {} s, and lease.longest cuts it to {} s. An instance that does not renew within"
+                        + " that time is evicted. Raise lease.longest (at most 24h), or let the client renew sooner",
+                key.app(),
+                terms.durationSeconds(),
+                longestSeconds);
+    }
+}
