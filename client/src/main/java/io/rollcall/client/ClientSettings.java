@@ -19,16 +19,21 @@ public record ClientSettings(
         List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
 
     public ClientSettings {
-        servers = List.copyOf(servers);
+        servers = checked(servers);
+        if (instance != null) {
+            instance.key().requireAddressable();
+        }
+    }
+
+    /** Returns an immutable copy of a valid list of servers. */
+    static List<ServerAddress> checked(List<ServerAddress> servers) {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("no server is given");
         }
         if (servers.stream().map(ServerAddress::base).distinct().count() != servers.size()) {
             throw new IllegalArgumentException("a server is given twice: " + servers);
         }
-        if (instance != null) {
-            instance.key().requireAddressable();
-        }
+        return List.copyOf(servers);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.rollcall.client;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.EurekaJson;
@@ -136,11 +137,20 @@ record HttpTransport(HttpClient http, Executor executor, Loop loop, ClientSettin
             return request(server, url, "application/json").POST(HttpRequest.BodyPublishers.noBody());
         }
         if (request instanceof RegistryRequest.Undrain undrain) {
-            return eureka(server, "apps/" + path(undrain.key()) + "/status?value=UP")
-                    .DELETE();
+            return status(server, undrain.key(), InstanceStatus.UP).DELETE();
+        }
+        if (request instanceof RegistryRequest.SetOverride set) {
+            return status(server, set.key(), set.status()).PUT(HttpRequest.BodyPublishers.noBody());
+        }
+        if (request instanceof RegistryRequest.RemoveOverride remove) {
+            return status(server, remove.key(), remove.own()).DELETE();
         }
         return eureka(server, request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps")
                 .header("Accept-Encoding", "gzip");
+    }
+
+    private static HttpRequest.Builder status(ServerAddress server, InstanceKey key, InstanceStatus value) {
+        return eureka(server, "apps/" + path(key) + "/status?value=" + value);
     }
 
     private static HttpRequest.Builder eureka(ServerAddress server, String path) {

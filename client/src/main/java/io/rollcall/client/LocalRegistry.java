@@ -75,6 +75,12 @@ final class LocalRegistry {
         }
     }
 
+    void serversChanged() {
+        if (watcher != null) {
+            watcher.serversChanged();
+        }
+    }
+
     RegistryCache.Known known() {
         return cache.known();
     }

@@ -82,6 +82,15 @@ final class OwnInstance {
         return cancelled;
     }
 
+    /** Confined to the loop. */
+    void serversChanged() {
+        Registrar registrar = current.get();
+        // A registration that still waits for the cancellation of the previous one goes to the new servers anyway.
+        if (registrar != null && cancelled.isDone()) {
+            registrar.serversChanged();
+        }
+    }
+
     /** Cancels the lease. Confined to the loop. */
     CompletableFuture<Void> stop() {
         stopped = true;

@@ -5,13 +5,19 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps one instance registered, by one request at a time: a registration or a renewal. Confined to the loop. */
+/**
+ * Keeps one instance registered, by one request at a time: a registration, a renewal or a change of its override.
+ * Confined to the loop.
+ */
 final class Registrar {
     private static final Logger log = LoggerFactory.getLogger(Registrar.class);
 
@@ -23,6 +29,7 @@ final class Registrar {
     private final RandomGenerator random;
     private final EventCounter events;
     private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+    private final Queue<OverrideChange> overrides = new ArrayDeque<>();
     private boolean busy;
     private boolean stopping;
     /** Whether a server may hold a lease of this instance. */
@@ -30,6 +37,9 @@ final class Registrar {
 
     private int failuresInARow;
     private Loop.Timer timer = () -> {};
+
+    /** @param status null removes the override */
+    private record OverrideChange(@Nullable InstanceStatus status, CompletableFuture<Void> done) {}
 
     Registrar(Instance instance, Failover failover, Backoff retry, ClientEnvironment environment, EventCounter events) {
         this.key = instance.key();
@@ -68,6 +78,30 @@ final class Registrar {
     }
 
     /**
+     * Sets or removes the status override, after a server has accepted the registration. Fails if no server accepts the
+     * change: a repetition would delay renewals.
+     *
+     * @param status null removes the override
+     */
+    CompletableFuture<Void> changeOverride(@Nullable InstanceStatus status) {
+        if (stopping) {
+            return CompletableFuture.failedFuture(RegistryUnavailableException.closed());
+        }
+        OverrideChange change = new OverrideChange(status, new CompletableFuture<>());
+        overrides.add(change);
+        step();
+        return change.done;
+    }
+
+    /** Registers the instance now, because other servers may not know it. */
+    void serversChanged() {
+        if (!stopping) {
+            registration.lost(0);
+            step();
+        }
+    }
+
+    /**
      * Cancels the lease. Waits for a running registration first: if it arrived after the cancellation, it would
      * register the instance again. Completes when a server has answered, or none could be reached.
      */
@@ -75,6 +109,9 @@ final class Registrar {
         if (!stopping) {
             stopping = true;
             registration.close();
+            while (!overrides.isEmpty()) {
+                overrides.remove().done.completeExceptionally(RegistryUnavailableException.closed());
+            }
             step();
         }
         return cancelled;
@@ -93,11 +130,31 @@ final class Registrar {
         timer.cancel();
         if (stopping) {
             cancel();
-        } else if (registration.isAccepted()) {
+        } else if (!registration.isAccepted()) {
+            register();
+        } else if (overrides.isEmpty()) {
             renew();
         } else {
-            register();
+            send(overrides.remove());
         }
+    }
+
+    private void send(OverrideChange change) {
+        RegistryRequest request = change.status == null
+                ? new RegistryRequest.RemoveOverride(
+                        key, registration.instance().status())
+                : new RegistryRequest.SetOverride(key, change.status);
+        busy = true;
+        failover.send(request, reply -> {
+            busy = false;
+            step();
+            if (reply instanceof RegistryReply.Accepted) {
+                change.done.complete(null);
+            } else {
+                change.done.completeExceptionally(
+                        new RegistryUnavailableException("no server changed the override: " + reply));
+            }
+        });
     }
 
     private void register() {
@@ -150,7 +207,7 @@ final class Registrar {
     /** Schedules the next renewal one interval after the last request was sent, or sends what has changed since. */
     private void succeeded(long sentAt) {
         failuresInARow = 0;
-        if (stopping || !registration.isAccepted()) {
+        if (stopping || !registration.isAccepted() || !overrides.isEmpty()) {
             step();
         } else {
             Duration wait = interval().minusNanos(loop.nanos() - sentAt);

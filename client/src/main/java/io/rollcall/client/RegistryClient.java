@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,7 @@ public final class RegistryClient implements AutoCloseable {
     private final ClientSettings settings;
     private final ClientEnvironment environment;
     private final EventCounter events = new EventCounter();
+    private final ServerList servers;
     private final LocalRegistry registry;
     private final OwnInstance own;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -52,8 +54,7 @@ public final class RegistryClient implements AutoCloseable {
         this.settings = settings;
         this.environment = environment;
         ClientSettings.Calls calls = settings.calls();
-        ServerList servers =
-                new ServerList(settings.servers(), settings.zone(), calls.quarantine(), environment.random());
+        this.servers = new ServerList(settings.servers(), settings.zone(), calls.quarantine(), environment.random());
         // A lambda, because the registry is created later. It runs only after this constructor.
         Failover failover = new Failover(servers, environment, events, server -> serverAnswers(server));
         this.registry = new LocalRegistry(servers, failover, settings, environment, events);
@@ -258,6 +259,38 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /**
+     * Changes any field of this client's instance but its key. Completes and fails like {@link #changeStatusAsync}.
+     *
+     * @param change receives the current instance on the client's thread, and must not block
+     */
+    public CompletionStage<Void> changeInstanceAsync(UnaryOperator<Instance> change) {
+        return onCallbackThread(own.call(registrar -> registrar.update(instance -> {
+            Instance changed = change.apply(instance);
+            if (!changed.key().equals(instance.key())) {
+                throw new IllegalArgumentException(
+                        "the key " + instance.key() + " cannot change; deregister the instance, and register another");
+            }
+            return changed.withLastDirtyTimestamp(instance.lastDirtyTimestamp());
+        })));
+    }
+
+    /**
+     * Overrides the status of this client's instance at the registry, as an operator does. The request follows the
+     * registration and all earlier changes.
+     *
+     * @return fails with a {@link RegistryUnavailableException} if no server accepts it; the client does not repeat it
+     * @throws IllegalStateException if this client has no instance
+     */
+    public CompletionStage<Void> overrideStatusAsync(InstanceStatus status) {
+        return onCallbackThread(own.call(registrar -> registrar.changeOverride(status)));
+    }
+
+    /** Removes any override, so that callers see the instance's own status. Otherwise like {@link #overrideStatusAsync}. */
+    public CompletionStage<Void> removeOverrideAsync() {
+        return onCallbackThread(own.call(registrar -> registrar.changeOverride(null)));
+    }
+
+    /**
      * Takes this client's instance out of service and waits until its callers know, to avoid failed calls when it
      * stops. The instance keeps serving and renewing its lease. Afterwards, {@link #close()} the client or {@link
      * #undrain} it.
@@ -350,6 +383,21 @@ public final class RegistryClient implements AutoCloseable {
         return closed.isDone()
                 ? CompletableFuture.failedFuture(RegistryUnavailableException.closed())
                 : DONE.thenComposeAsync(nothing -> registry.refresh(), environment.loop()::execute);
+    }
+
+    /**
+     * Replaces the servers. The client registers its instance at the new ones, and watches one of them. If they are
+     * another cluster, the old entry stays until its lease ends. Returns at once.
+     *
+     * @throws IllegalArgumentException if the list is empty, or has a server twice
+     */
+    public void changeServers(List<ServerAddress> others) {
+        List<ServerAddress> checked = ClientSettings.checked(others);
+        environment.loop().execute(() -> {
+            servers.replace(checked);
+            registry.serversChanged();
+            own.serversChanged();
+        });
     }
 
     /** Counters since the start. */

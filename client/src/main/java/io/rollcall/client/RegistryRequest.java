@@ -29,6 +29,12 @@ public sealed interface RegistryRequest {
     /** Ends a drain: removes the status override of an instance. */
     record Undrain(InstanceKey key) implements RegistryRequest {}
 
+    /** Sets the status override of an instance, as an operator does. */
+    record SetOverride(InstanceKey key, InstanceStatus status) implements RegistryRequest {}
+
+    /** Removes the status override of an instance, which then has the status {@code own}. */
+    record RemoveOverride(InstanceKey key, InstanceStatus own) implements RegistryRequest {}
+
     /** Reads the full list. */
     record FetchAll() implements RegistryRequest {}
 

@@ -87,6 +87,19 @@ final class RegistryWatcher {
         }
     }
 
+    /** Moves the watch to the best of the new servers. They may be another cluster, so it begins with a snapshot. */
+    void serversChanged() {
+        if (stopped) {
+            return;
+        }
+        applyLastChanges();
+        disconnect();
+        state.discard();
+        servers.clear();
+        live = false;
+        start();
+    }
+
     private void resumePollingLater() {
         pollingTimer.cancel();
         pollingTimer = loop.after(POLLING_DELAY, poller::resume);

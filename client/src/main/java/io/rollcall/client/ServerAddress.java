@@ -29,13 +29,17 @@ public final class ServerAddress {
      * @param url such as {@code http://localhost:8761/suffix/}; a missing final slash is added. With {@code
      *     http://name:password@host/eureka/}, every request has Basic credentials
      * @param zone the server's zone; empty if zones are not used
-     * @throws IllegalArgumentException if the URL is not http or https, has no host, or has a query or a fragment; the
-     *     message contains no credentials
+     * @throws IllegalArgumentException if the URL is not http or https, has no host, or has a query, a fragment or an
+     *     '@' in its path; the message contains no credentials
      */
     public static ServerAddress of(URI url, String zone) {
         String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
         if (!scheme.equals("http") && !scheme.equals("https")) {
             throw new IllegalArgumentException("a server's URL must start with http:// or https://");
+        }
+        // Otherwise a part of the password would count as the port, and the rest as the path, which is logged.
+        if (url.getRawPath() != null && url.getRawPath().contains("@")) {
+            throw new IllegalArgumentException("a server's URL has '@' in its path; write '/' in a password as %2F");
         }
         if (url.getHost() == null) {
             throw new IllegalArgumentException("a server's URL has no valid host: a host has only letters, digits, '-'"
@@ -58,7 +62,7 @@ public final class ServerAddress {
     }
 
     /** Same as {@link #of(URI, String)}, from text. */
-    static ServerAddress parse(String url, String zone) {
+    public static ServerAddress parse(String url, String zone) {
         URI parsed;
         try {
             parsed = new URI(url.trim());

@@ -15,15 +15,28 @@ import java.util.random.RandomGenerator;
  * and then returns to its place, so that recovered servers get their clients back. Confined to the loop.
  */
 final class ServerList {
-    private final List<ServerAddress> preferred;
+    private final String zone;
     private final Backoff quarantine;
     private final RandomGenerator random;
     private final Map<ServerAddress, Quarantine> quarantines = new HashMap<>();
+    private List<ServerAddress> preferred;
 
     /** {@code untilNanos} is a time of the loop's clock. */
     record Quarantine(int failures, Duration time, long untilNanos) {}
 
     ServerList(List<ServerAddress> servers, String zone, Backoff quarantine, RandomGenerator random) {
+        this.zone = zone;
+        this.quarantine = quarantine;
+        this.random = random;
+        this.preferred = byPreference(servers, zone, random);
+    }
+
+    void replace(List<ServerAddress> servers) {
+        preferred = byPreference(servers, zone, random);
+        quarantines.keySet().retainAll(preferred);
+    }
+
+    private static List<ServerAddress> byPreference(List<ServerAddress> servers, String zone, RandomGenerator random) {
         List<ServerAddress> order = new ArrayList<>(servers);
         for (int last = order.size() - 1; last > 0; last--) {
             Collections.swap(order, last, random.nextInt(last + 1));
@@ -33,9 +46,7 @@ final class ServerList {
         zones.add(zone);
         servers.forEach(server -> zones.add(server.zone()));
         order.sort(Comparator.comparingInt(server -> zones.indexOf(server.zone())));
-        this.preferred = List.copyOf(order);
-        this.quarantine = quarantine;
-        this.random = random;
+        return List.copyOf(order);
     }
 
     /**

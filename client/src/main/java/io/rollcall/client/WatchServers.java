@@ -71,6 +71,10 @@ final class WatchServers {
         blocks.remove(server);
     }
 
+    void clear() {
+        blocks.clear();
+    }
+
     /** Records that a server may have been replaced. Returns whether it should be tried now. */
     boolean mayHaveChanged(ServerAddress server, long nowNanos) {
         Block block = blocks.get(server);
