@@ -104,6 +104,11 @@ final class Engine {
         tls.ifPresent(MemberTls::refresh);
     }
 
+    MemberCertificates certificates() {
+        return tls.map(files -> new MemberCertificates(files.identity().chain(), files.trusted().certificates()))
+                .orElse(MemberCertificates.NONE);
+    }
+
     GroupState group() {
         return group;
     }

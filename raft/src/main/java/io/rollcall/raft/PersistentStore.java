@@ -75,6 +75,11 @@ public interface PersistentStore extends AutoCloseable {
 
     StoreStatus status();
 
+    /** Empty without TLS, and while the engine does not run. */
+    default MemberCertificates certificates() {
+        return MemberCertificates.NONE;
+    }
+
     /** Adds a member and waits until it has caught up. The new member must already run, and must not have entries. */
     CompletableFuture<MembershipResult> add(Member member);
 

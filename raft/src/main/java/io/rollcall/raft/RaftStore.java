@@ -157,6 +157,11 @@ public final class RaftStore implements PersistentStore {
     }
 
     @Override
+    public MemberCertificates certificates() {
+        return engine().map(Engine::certificates).orElse(MemberCertificates.NONE);
+    }
+
+    @Override
     public StoreStatus status() {
         Phase now = supervisor.lifecycle.now();
         Optional<Engine> running = engine();

@@ -7,6 +7,7 @@ import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.tls.PemFile;
 import io.rollcall.raft.PeerSecurity.MutualTls;
 import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.testkit.TcpProxy;
@@ -82,6 +83,10 @@ class TlsTest {
             committed(stores.leader(), register("y"));
             stores.start("n2");
             await(() -> stores.get("n2").get(Stores.key("y")) != null);
+
+            MemberCertificates replaced = new MemberCertificates(
+                    PemFile.certificates(files.certificates()), PemFile.certificates(files.trusted()));
+            await(() -> stores.get("n1").certificates().equals(replaced));
         }
     }
 

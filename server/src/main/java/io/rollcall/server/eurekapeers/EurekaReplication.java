@@ -1,5 +1,6 @@
 package io.rollcall.server.eurekapeers;
 
+import java.security.cert.X509Certificate;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.LiveInstance;
@@ -170,6 +171,11 @@ public final class EurekaReplication implements AutoCloseable {
 
     public Predicate<Caller> trust() {
         return trust;
+    }
+
+    /** The CAs that this node accepts from Eureka servers now; empty if it trusts those of Java. */
+    public List<X509Certificate> authorities() {
+        return trusted.map(TrustedFile::certificates).orElse(List.of());
     }
 
     /** Whether a Eureka server's registry was read, none is needed, or {@code sync.timeout} is over. */

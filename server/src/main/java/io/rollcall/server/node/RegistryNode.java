@@ -1,5 +1,11 @@
 package io.rollcall.server.node;
 
+import io.rollcall.server.config.Key;
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.raft.MemberCertificates;
+import java.util.function.Supplier;
+import java.security.cert.X509Certificate;
+import java.nio.file.Path;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -88,7 +94,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
         DeliveryTracker deliveries =
                 new DeliveryTracker(core.watches(), core.source(), this::queryDelivery, watchLoop, random.nextLong());
         membership = new Membership(config, tls, core.replica(), deliveries::watching);
-        warnings = new CertificateWarnings(config, wall, () -> membership.ownHosts(port()));
+        warnings = new CertificateWarnings(config, wall, () -> membership.ownHosts(port()), certificatesInUse());
         TimeHistogram acknowledgements = new TimeHistogram();
         membership.replicator().onAcknowledged(acknowledgements::add);
         readiness = new Readiness(membership, persistence, warmUp, eureka, wall);
@@ -117,6 +123,18 @@ public final class RegistryNode implements NodeState, AutoCloseable {
 
     private boolean isEurekaPeer(Caller caller) {
         return eureka.trust().test(caller);
+    }
+
+    private Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> certificatesInUse() {
+        Supplier<MemberCertificates> raft = () -> Optional.ofNullable(core.entries().store())
+                .map(PersistentStore::certificates)
+                .orElse(MemberCertificates.NONE);
+        return Map.of(
+                Keys.TLS_CERTIFICATES_FILE, tls::chain,
+                Keys.TLS_TRUSTED_FILE, tls::authorities,
+                Keys.RAFT_CERTIFICATES_FILE, () -> raft.get().chain(),
+                Keys.RAFT_TRUSTED_FILE, () -> raft.get().authorities(),
+                Keys.EUREKA_PEERS_CERTIFICATES, eureka::authorities);
     }
 
     private ClusterReport clusterReport() {
