@@ -105,7 +105,8 @@ final class Engine {
     }
 
     MemberCertificates certificates() {
-        return tls.map(files -> new MemberCertificates(files.identity().chain(), files.trusted().certificates()))
+        return tls.map(files -> new MemberCertificates(
+                        files.identity().chain(), files.trusted().certificates()))
                 .orElse(MemberCertificates.NONE);
     }
 

@@ -56,10 +56,14 @@ public final class Credentials {
 
     /**
      * The unverified name in a header, for the log; empty if it has none. A caller may send its secret in place of the
-     * name, so a name that the access file lacks becomes {@link #HIDDEN_NAME}.
+     * name, so a name that the access file lacks becomes {@link #HIDDEN_NAME}, unless a generated secret is in its right
+     * place.
      */
     public String claimedName(@Nullable String header) {
-        return name(header, (name, secret) -> known.hasName(name));
+        return name(
+                header,
+                (name, secret) ->
+                        known.hasName(name) || (GeneratedSecret.hasForm(secret) && !GeneratedSecret.hasForm(name)));
     }
 
     /** Same as {@link #claimedName} for a node without an access file, which can only hide what looks like a secret. */

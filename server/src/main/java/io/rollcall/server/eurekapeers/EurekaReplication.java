@@ -1,6 +1,5 @@
 package io.rollcall.server.eurekapeers;
 
-import java.security.cert.X509Certificate;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.LiveInstance;
@@ -26,6 +25,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

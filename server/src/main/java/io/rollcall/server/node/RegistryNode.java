@@ -1,18 +1,15 @@
 package io.rollcall.server.node;
 
-import io.rollcall.server.config.Key;
-import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.MemberCertificates;
-import java.util.function.Supplier;
-import java.security.cert.X509Certificate;
-import java.nio.file.Path;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.raft.MemberCertificates;
+import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.api.v1.ClusterReport;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.InvalidConfigException;
+import io.rollcall.server.config.Key;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.connections.Connections;
 import io.rollcall.server.eurekapeers.EurekaReplication;
@@ -29,7 +26,9 @@ import io.rollcall.server.tls.TlsReport;
 import io.rollcall.server.view.IdleRecompressor;
 import io.rollcall.server.watch.DeliveryTracker;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,9 +126,10 @@ public final class RegistryNode implements NodeState, AutoCloseable {
     }
 
     private Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> certificatesInUse() {
-        Supplier<MemberCertificates> raft = () -> Optional.ofNullable(core.entries().store())
-                .map(PersistentStore::certificates)
-                .orElse(MemberCertificates.NONE);
+        Supplier<MemberCertificates> raft =
+                () -> Optional.ofNullable(core.entries().store())
+                        .map(PersistentStore::certificates)
+                        .orElse(MemberCertificates.NONE);
         return Map.of(
                 Keys.TLS_CERTIFICATES_FILE, tls::chain,
                 Keys.TLS_TRUSTED_FILE, tls::authorities,

@@ -37,10 +37,10 @@ class CertificateCheckTest {
 
     @Test
     void a_certificate_that_ends_soon_is_found() {
-        TestIdentity node = authority.issue("soon", "dns:a.example", 10);
+        TestIdentity node = authority.issue("soon", "dns:a.example", 2);
         assertProblem(
                 check(node, authority.certificate(), "a.example"),
-                ", in 10 days. Replace the file",
+                ", in 2 days. Replace the file",
                 "rollcall init --renew a=a.example   (or a new certificate from your authority)");
     }
 

@@ -121,6 +121,9 @@ class RequestLogTest {
         try (SteeredNode node = SteeredNode.of(settings, true)) {
             assertThat(loggedName(node, "orders-secret", "orders")).isEqualTo("?");
             assertThat(loggedName(node, "orders", "wrong")).isEqualTo("orders");
+            String generated = GeneratedSecret.generate(new Random(1));
+            assertThat(loggedName(node, "removed", generated)).isEqualTo("removed");
+            assertThat(loggedName(node, generated, generated)).isEqualTo("?");
         }
         try (SteeredNode open = new SteeredNode("log.requests=true")) {
             assertThat(loggedName(open, "password", "")).isEqualTo("?");
