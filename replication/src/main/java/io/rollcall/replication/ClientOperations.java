@@ -1,14 +1,19 @@
 package io.rollcall.replication;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.wire.WireLimits;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -24,7 +29,8 @@ record ClientOperations(
         Renewals renewals,
         ClientChangeNotifier notifier,
         IgnoredAddresses ignoredAddresses) {
-    RequestOutcome register(EncodedInstance arriving, RegisteredInstance incoming, RequestOrigin origin) {
+    RequestOutcome register(
+            EncodedInstance arriving, RegisteredInstance incoming, RequestOrigin origin, Admission admission) {
         InstanceKey key = incoming.key();
         LiveInstance before = state.live().get(key);
         InstanceRecord held = state.table().instance(key);
@@ -38,6 +44,7 @@ record ClientOperations(
             }
             renewals.renew(before, origin);
         } else {
+            admit(key, arriving, held, origin, admission);
             if (before == null) {
                 endOverrideAfterEviction(key, held);
             }
@@ -45,6 +52,25 @@ record ClientOperations(
         }
         notifier.changed(ClientChange.Kind.REGISTERED, state.live().require(key), origin);
         return RequestOutcome.DONE;
+    }
+
+    /** Throws if peers could not read the statement, or if the registry has no room for it. */
+    static void admit(
+            InstanceKey key,
+            EncodedInstance encoded,
+            @Nullable InstanceRecord held,
+            RequestOrigin origin,
+            Admission admission) {
+        int length = encoded.members().length;
+        if (length > WireLimits.ACCEPTED_STATEMENT_BYTES) {
+            throw new InvalidInstanceException(
+                    "the instance has " + length + " bytes as JSON, and nodes replicate at most "
+                            + WireLimits.ACCEPTED_STATEMENT_BYTES + "; send less metadata");
+        }
+        long added = Footprint.of(key, encoded) - Footprint.of(held);
+        if (added > 0) {
+            admission.admit(key, added, held == null || !held.isLive(), origin);
+        }
     }
 
     /** Returns the client's own timestamp, if it was not too far ahead. After a tombstone, the version's is later. */
@@ -159,12 +185,17 @@ record ClientOperations(
                 && !held.encoded().status().yieldsToOverride();
     }
 
-    RequestOutcome putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
+    RequestOutcome putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin, Admission admission) {
         return change(ClientChange.Kind.METADATA_SET, key, origin, held -> {
-            EncodedInstance encoded =
-                    EncodedInstance.of(held.encoded().instance().withMoreMetadata(pairs));
+            Instance merged = held.encoded().instance().withMoreMetadata(pairs);
+            WritableText.requirePairs("metadata", merged.metadata());
+            EncodedInstance encoded = EncodedInstance.of(merged);
             if (!encoded.equals(held.encoded())) {
                 InstanceRecord record = state.table().requireInstance(key);
+                if (encoded.members().length > held.encoded().members().length) {
+                    admission.admitGrown(encoded.members().length);
+                }
+                admit(key, encoded, record, origin, admission);
                 Lease lease = state.table().isHome(record) ? publisher.startLease(key, encoded, held) : held.lease();
                 long dirty = record.version().dirty();
                 writer.writeEncoded(

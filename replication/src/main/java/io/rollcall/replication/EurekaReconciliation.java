@@ -2,13 +2,14 @@ package io.rollcall.replication;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 
 /** Compares the replica with the instances of Eureka servers. */
 record EurekaReconciliation(ReplicaState state, RecordWriter writer, NodeIdentity identity, ClientOperations clients) {
-    boolean adoptNewer(RegisteredInstance theirs) {
+    boolean adoptNewer(RegisteredInstance theirs, Admission admission) {
         InstanceKey key = theirs.key();
         LiveInstance held = state.live().get(key);
         if (held == null
@@ -16,11 +17,17 @@ record EurekaReconciliation(ReplicaState state, RecordWriter writer, NodeIdentit
                 || theirs.instance().lastDirtyTimestamp() <= held.encoded().lastDirtyTimestamp()) {
             return false;
         }
+        EncodedInstance encoded = EncodedInstance.of(theirs.instance());
+        try {
+            ClientOperations.admit(key, encoded, state.table().instance(key), RequestOrigin.EUREKA_PEER, admission);
+        } catch (RegistryFullException | InvalidInstanceException refused) {
+            return false;
+        }
         InstanceStatus claimed = theirs.registration().overriddenStatus();
         if (claimed != InstanceStatus.UNKNOWN && claimed != state.table().overrideStatus(key)) {
             writer.writeOverride(key, claimed);
         }
-        clients.register(EncodedInstance.of(theirs.instance()), theirs, RequestOrigin.EUREKA_PEER);
+        clients.register(encoded, theirs, RequestOrigin.EUREKA_PEER, Admission.UNLIMITED);
         return true;
     }
 

@@ -60,6 +60,7 @@ public final class Replica {
     private final ReplicationProtocol protocol;
     private final SelfPreservation preservation;
     private final Coverage coverage;
+    private volatile Admission admission = Admission.UNLIMITED;
 
     /** Creates a replica for a node that has no persistent entries. */
     public Replica(
@@ -132,16 +133,33 @@ public final class Replica {
         eureka = new EurekaReconciliation(state, writer, identity, clients);
     }
 
+    /** Sets the limits for all later changes. */
+    public void limitBy(Admission limits) {
+        admission = limits;
+    }
+
     // Requests of clients
 
     /**
      * Registers an instance, or updates its statement. A registration with an older lastDirtyTimestamp only renews the
      * lease: the client's clock was set back, or the request was late.
+     *
+     * @throws RegistryFullException if the {@link Admission} refuses it
+     * @throws io.rollcall.client.model.InvalidInstanceException if the statement is too large for peers
      */
     public RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin) {
+        return register(incoming, origin, admission);
+    }
+
+    /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
+    public RequestOutcome registerReleased(RegisteredInstance released) {
+        return register(released, RequestOrigin.CLIENT, Admission.UNLIMITED);
+    }
+
+    private RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin, Admission limits) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return process(() -> clients.register(arriving, incoming, origin));
+        return process(() -> clients.register(arriving, incoming, origin, limits));
     }
 
     /**
@@ -190,9 +208,9 @@ public final class Replica {
         return process(() -> clients.clearStatus(key, value, dirty, origin));
     }
 
-    /** Adds metadata to an instance. It stays until the instance registers with other metadata. */
+    /** Adds metadata to an instance. It stays until the instance registers with other metadata. Throws as {@link #register} does. */
     public RequestOutcome putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
-        return process(() -> clients.putMetadata(key, pairs, origin));
+        return process(() -> clients.putMetadata(key, pairs, origin, admission));
     }
 
     /** Processes a request unless this node is fenced. */
@@ -244,7 +262,7 @@ public final class Replica {
 
     /** Adopts a Eureka server's copy of an instance that is live here, if it is newer, and returns whether it was. */
     public boolean adoptNewer(RegisteredInstance theirs) {
-        return lock.call(() -> eureka.adoptNewer(theirs));
+        return lock.call(() -> eureka.adoptNewer(theirs, admission));
     }
 
     /**
@@ -310,6 +328,11 @@ public final class Replica {
 
     public int size() {
         return live.allListed().size();
+    }
+
+    /** The estimated heap of all instances, overrides and tombstones. Takes no lock. */
+    public long bytes() {
+        return table.bytes();
     }
 
     public ReplicationProtocol protocol() {

@@ -24,6 +24,9 @@ public sealed interface ProposeResult {
     /** The disk of this member or of the leader is nearly full. Nothing was changed. */
     record DiskFull(String why) implements ProposeResult {}
 
+    /** A limit of the proposing node has no room for what the command adds. Nothing was changed. */
+    record Full(String why) implements ProposeResult {}
+
     /** The store does not accept this command, or is closed or out of service. Nothing was changed. */
     record Refused(String why) implements ProposeResult {}
 

@@ -2,9 +2,11 @@ package io.rollcall.replication.eureka;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.EurekaComparison;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.RegistryFullException;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.RequestOrigin;
 import java.time.Duration;
@@ -105,12 +107,8 @@ final class FullComparison {
         int to = Math.min(from + CHUNK, theirs.size());
         for (RegisteredInstance each : theirs.subList(from, to)) {
             EurekaComparison result = replica.compare(each);
-            if (result == EurekaComparison.LACKED_HERE) {
-                if (replica.size() < mostInstances) {
-                    replica.register(each, RequestOrigin.EUREKA_PEER);
-                } else {
-                    result = EurekaComparison.AGREED;
-                }
+            if (result == EurekaComparison.LACKED_HERE && !tryRegister(each)) {
+                result = EurekaComparison.AGREED;
             }
             found.putIfAbsent(each.key(), result);
         }
@@ -118,6 +116,19 @@ final class FullComparison {
             loop.execute(() -> compare(theirs, to, found));
         } else {
             end(theirs.size(), found);
+        }
+    }
+
+    /** Returns false if a limit of the registry refuses the instance. */
+    private boolean tryRegister(RegisteredInstance theirs) {
+        if (replica.size() >= mostInstances) {
+            return false;
+        }
+        try {
+            replica.register(theirs, RequestOrigin.EUREKA_PEER);
+            return true;
+        } catch (RegistryFullException | InvalidInstanceException refused) {
+            return false;
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ public final class RecordTable {
     private final Observer[] observers;
     private volatile NodeId self;
     private long lastSeq;
+    private final AtomicLong bytes = new AtomicLong();
 
     /** Is notified of each change to the table, under the owner's lock. */
     @FunctionalInterface
@@ -109,6 +111,11 @@ public final class RecordTable {
         return new Dot(self, ++lastSeq);
     }
 
+    /** The {@link Footprint} of all records. Any thread may call it. */
+    public long bytes() {
+        return bytes.get();
+    }
+
     public long lastSeq() {
         return lastSeq;
     }
@@ -143,6 +150,7 @@ public final class RecordTable {
     }
 
     private void notifyObservers(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
+        bytes.addAndGet(Footprint.of(now) - Footprint.of(before));
         for (Observer observer : observers) {
             observer.replaced(before, now);
         }

@@ -16,6 +16,9 @@ public final class WireLimits {
     /** Bytes of one instance's statement. */
     public static final int STATEMENT_BYTES = 4 << 20;
 
+    /** Bytes of a statement that a node accepts. A change of its status can add digits to its timestamp later. */
+    public static final int ACCEPTED_STATEMENT_BYTES = STATEMENT_BYTES - 1_024;
+
     /** Highest received value of a number that this node may have to exceed, such as a stamp or an incarnation. */
     static final long COUNTED = Long.MAX_VALUE >> 1;
 

@@ -77,6 +77,9 @@ public final class ChangeResponses {
         if (result instanceof ProposeResult.DiskFull full) {
             return new Problem(507, "Insufficient storage", full.why());
         }
+        if (result instanceof ProposeResult.Full full) {
+            return full(full.why());
+        }
         return refused(((ProposeResult.Refused) result).why());
     }
 
@@ -85,6 +88,10 @@ public final class ChangeResponses {
                 ? "; it may have been committed, or be yet: asking for the same again does no harm"
                 : "; nothing was changed";
         return new Problem(503, "Persistent entries are unavailable for now", why + fate, 1);
+    }
+
+    public static Problem full(String why) {
+        return new Problem(503, "Registry full", why, 30);
     }
 
     public static Problem refused(String why) {

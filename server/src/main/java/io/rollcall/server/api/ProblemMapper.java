@@ -2,11 +2,11 @@ package io.rollcall.server.api;
 
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.replication.RegistryFullException;
 import io.rollcall.server.config.InvalidConfigException;
 import io.rollcall.server.http.Problem;
 import io.rollcall.server.http.ProblemException;
 import io.rollcall.server.registry.PeerRefusedException;
-import io.rollcall.server.registry.RegistryFullException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -35,7 +35,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable>, Containe
             return new Problem(403, "Not a known peer", String.valueOf(thrown.getMessage())).response();
         }
         if (thrown instanceof RegistryFullException) {
-            return new Problem(503, "Registry full", String.valueOf(thrown.getMessage()), 30).response();
+            return ChangeResponses.full(String.valueOf(thrown.getMessage())).response();
         }
         if (thrown instanceof WebApplicationException known) {
             return known(known.getResponse());

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +25,19 @@ public final class InstanceHistory {
     /** How much the heap grows by an event, with the author and the share of the map: 184 bytes for a registration. */
     static final int BYTES_PER_EVENT = 200;
 
+    /** The characters of key and texts that {@link #BYTES_PER_EVENT} includes. Most texts are constants. */
+    private static final int USUAL_CHARACTERS = 160;
+
     private static final int MOST_PER_INSTANCE = 16;
 
     private final InstantSource wall;
     private final long startedAt;
-    private final int mostEvents;
+    private final long maxBytes;
     /** Each in the order of the last events. */
     private final Map<Shelf, Map<InstanceKey, List<InstanceEvent>>> shelves = new EnumMap<>(Shelf.class);
 
     private int size;
+    private final AtomicLong bytes = new AtomicLong();
 
     /** Groups of instances, of which the first is forgotten first. */
     private enum Shelf {
@@ -58,7 +63,7 @@ public final class InstanceHistory {
     public InstanceHistory(InstantSource wall, long maxBytes) {
         this.wall = wall;
         this.startedAt = wall.millis();
-        this.mostEvents = (int) Math.min(maxBytes / BYTES_PER_EVENT, Integer.MAX_VALUE / 2);
+        this.maxBytes = maxBytes;
         for (Shelf shelf : Shelf.values()) {
             shelves.put(shelf, new LinkedHashMap<>());
         }
@@ -89,6 +94,25 @@ public final class InstanceHistory {
         return size;
     }
 
+    /** The estimated heap of all events. Takes no lock. */
+    public long bytes() {
+        return bytes.get();
+    }
+
+    /** Adds events to the totals, or subtracts them if {@code sign} is -1. */
+    private void count(InstanceKey key, List<InstanceEvent> events, int sign) {
+        long sum = 0;
+        for (InstanceEvent event : events) {
+            int characters = key.app().length()
+                    + key.id().length()
+                    + event.says().length()
+                    + event.by().length();
+            sum += BYTES_PER_EVENT + (long) Character.BYTES * Math.max(0, characters - USUAL_CHARACTERS);
+        }
+        size += sign * events.size();
+        bytes.addAndGet(sign * sum);
+    }
+
     /** Records an event that happens now, and of which no write tells other nodes. */
     public void add(InstanceKey key, EventType type, String says) {
         add(key, type, says, null);
@@ -102,7 +126,7 @@ public final class InstanceHistory {
     synchronized void add(InstanceKey key, InstanceEvent event) {
         List<InstanceEvent> before = take(key);
         List<InstanceEvent> now = before.isEmpty() ? List.of(event) : with(before, event);
-        size += now.size();
+        count(key, now, 1);
         shelf(Shelf.of(now)).put(key, now);
         forgetOld();
     }
@@ -112,7 +136,10 @@ public final class InstanceHistory {
         for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
             List<InstanceEvent> events = shelf.get(key);
             if (events != null) {
-                shelf.put(key, attributed(events, write, author));
+                List<InstanceEvent> now = attributed(events, write, author);
+                shelf.put(key, now);
+                count(key, events, -1);
+                count(key, now, 1);
                 return;
             }
         }
@@ -134,7 +161,7 @@ public final class InstanceHistory {
         for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
             List<InstanceEvent> events = shelf.remove(key);
             if (events != null) {
-                size -= events.size();
+                count(key, events, -1);
                 return events;
             }
         }
@@ -171,11 +198,11 @@ public final class InstanceHistory {
         long before = now() - KEPT.toMillis();
         forgetGone(Shelf.GONE, before);
         forgetGone(Shelf.GONE_BY_DECISION, before);
-        if (size <= mostEvents) {
+        if (bytes() <= maxBytes) {
             return;
         }
         for (Shelf shelf : Shelf.values()) {
-            while (size > mostEvents && !shelf(shelf).isEmpty()) {
+            while (bytes() > maxBytes && !shelf(shelf).isEmpty()) {
                 forgetOldest(shelf);
             }
         }
@@ -195,8 +222,9 @@ public final class InstanceHistory {
     }
 
     private void forgetOldest(Shelf shelf) {
-        var instances = shelf(shelf).values().iterator();
-        size -= instances.next().size();
+        var instances = shelf(shelf).entrySet().iterator();
+        var oldest = instances.next();
+        count(oldest.getKey(), oldest.getValue(), -1);
         instances.remove();
     }
 

@@ -103,6 +103,11 @@ public final class HeapBudget {
         return capacity(share) - used(share);
     }
 
+    /** What Eureka servers, and instances that are known already, can add to the registry. */
+    public long roomWithReserve() {
+        return room(Share.REGISTRY) + percent(PEER_RESERVE_PERCENT);
+    }
+
     /** Counts a refusal, and returns the message for the caller or the log. */
     public String refuse(Share share) {
         account(share).refusals.increment();

@@ -11,10 +11,12 @@ import io.rollcall.server.config.Keys;
 import io.rollcall.server.history.InstanceHistory;
 import io.rollcall.server.history.ReplicaHistory;
 import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
 import io.rollcall.server.persistent.PersistentEntries;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.RegistryLimits;
 import io.rollcall.server.view.RegistryReader;
 import io.rollcall.server.view.ViewPublisher;
 import io.rollcall.server.watch.WatchHub;
@@ -40,9 +42,6 @@ public record RegistryCore(
         WatchSource source,
         WatchHub watches,
         HeapBudget budget) {
-    /** The history of instances may use this fraction of the heap. */
-    private static final int HISTORY_SHARE = 64;
-
     /**
      * Clocks, random numbers, threads and memory.
      *
@@ -72,9 +71,9 @@ public record RegistryCore(
     public static RegistryCore create(
             Config config, NodeId self, Environment env, Predicate<Caller> trust, BooleanSupplier mayBeRead) {
         HeapBudget budget = new HeapBudget(env.heapBytes);
-        ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION));
-        InstanceHistory history =
-                new InstanceHistory(env.wall, Runtime.getRuntime().maxMemory() / HISTORY_SHARE);
+        ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
+        InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));
+        budget.report(Share.HISTORY, history::bytes);
         PersistentEntries entries = new PersistentEntries(publisher, env.entryLoop, history);
         Replica replica = new Replica(
                 self,
@@ -85,14 +84,16 @@ public record RegistryCore(
                 entries.ephemeralChanges(),
                 entries.keys());
         replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::holds));
-        RegistryReader reader = new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config));
+        RegistryReader reader =
+                new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
+        RegistryLimits.enforce(config, budget, replica, entries, history);
         Registry registry = new Registry(
                 replica,
                 entries,
                 new ConsistencyRules(config.get(Keys.PERSISTENT_APPLICATIONS)),
-                config.get(Keys.LIMIT_INSTANCES),
                 trust,
-                history);
+                history,
+                budget);
         WatchSource source = new WatchSource(publisher, replica, entries, mayBeRead);
         WatchLimits limits = new WatchLimits(
                 config.get(Keys.LIMIT_WATCHERS),
@@ -108,8 +109,8 @@ public record RegistryCore(
         return settings.selfPreservation() ? settings : Settings.with(settings, "silentHome", Duration.ZERO);
     }
 
-    private static long cacheBytes(Config config) {
+    private static long cacheBytes(Config config, HeapBudget budget) {
         long configured = config.get(Keys.CACHE) * 1_048_576L;
-        return configured > 0 ? configured : Runtime.getRuntime().maxMemory() / 4;
+        return configured > 0 ? configured : budget.heapBytes() / 4;
     }
 }

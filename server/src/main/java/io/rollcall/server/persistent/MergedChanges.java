@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,8 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
     private volatile @Nullable Affected affected;
     /** Sequence number of the last log change that the view shows. Guarded by this. */
     private long seq;
+
+    private final AtomicLong bytes = new AtomicLong();
 
     private record Shown(PersistentEntry entry, LiveInstance instance) {}
 
@@ -80,6 +83,11 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
 
     int size() {
         return persistent.size();
+    }
+
+    /** The {@link EntryFootprint} of all entries. */
+    long bytes() {
+        return bytes.get();
     }
 
     StatusCounts counts() {
@@ -168,7 +176,8 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
         InstanceKey key = entry.key();
         boolean known = persistent.containsKey(key) || affected().replica.get(key) != null;
         LiveInstance now = shown(entry, known ? ActionType.MODIFIED : ActionType.ADDED);
-        persistent.put(key, new Shown(entry, now));
+        Shown before = persistent.put(key, new Shown(entry, now));
+        bytes.addAndGet(EntryFootprint.of(entry) - (before == null ? 0 : EntryFootprint.of(before.entry)));
         view.changed(now);
         affected().follower.entryIs(entry);
         // Called even if the replica shows no instance, because it may hold a hidden one.
@@ -180,6 +189,7 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
         if (gone == null) {
             return;
         }
+        bytes.addAndGet(-EntryFootprint.of(gone.entry));
         LiveInstance ephemeral = affected().replica.get(key);
         view.changed(ephemeral == null ? gone.instance.deleted(gone.instance.lastUpdatedMillis()) : ephemeral);
         affected().follower.entryGone(key);
@@ -221,10 +231,14 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
      */
     private static EncodedInstance shownData(PersistentEntry entry) {
         EncodedInstance encoded = entry.encoded();
-        String vips = encoded.vips();
-        return vips == null || vips.isBlank()
+        return lacksVip(encoded)
                 ? EncodedInstance.of(
                         entry.instance().withVips(new Vips(entry.key().app(), encoded.secureVips())))
                 : encoded;
+    }
+
+    static boolean lacksVip(EncodedInstance encoded) {
+        String vips = encoded.vips();
+        return vips == null || vips.isBlank();
     }
 }

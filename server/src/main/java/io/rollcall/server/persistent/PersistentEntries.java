@@ -4,12 +4,15 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.replication.Admission;
 import io.rollcall.replication.ChangeListener;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.PersistentKeys;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class PersistentEntries {
     private final MergedChanges changes;
     private final ReleasedInstances released;
+    private final ProposedGrowth growth = new ProposedGrowth();
     private final Loop loop;
     private final EntryHistory history;
     private volatile @Nullable PersistentStore store;
@@ -85,6 +90,11 @@ public final class PersistentEntries {
         newStore.listen(changes);
     }
 
+    /** Sets the limits for all later proposals. Committed entries are never refused. */
+    public void limitBy(Admission limits) {
+        growth.limitBy(limits);
+    }
+
     public void missing(String because) {
         missingBecause = because;
     }
@@ -111,6 +121,16 @@ public final class PersistentEntries {
 
     public int size() {
         return changes.size();
+    }
+
+    /** Includes the new entries that this node has proposed, until the store answers. */
+    public int sizeWithProposed() {
+        return size() + growth.instances();
+    }
+
+    /** The estimated heap of all entries, and of what this node has proposed. */
+    public long bytes() {
+        return changes.bytes() + growth.bytes();
     }
 
     /** The number of entries by the status that clients see. Reads each entry. */
@@ -146,24 +166,59 @@ public final class PersistentEntries {
 
     public CompletableFuture<ProposeResult> propose(Command command) {
         PersistentStore to = store;
-        return to == null ? refused() : attributed(command.key(), () -> to.propose(command));
+        if (to == null) {
+            return refused();
+        }
+        InstanceKey key = command.key();
+        EncodedInstance stated = statement(command);
+        PersistentEntry before = entry(key);
+        long added = stated == null ? 0 : EntryFootprint.of(key, stated) - EntryFootprint.of(before);
+        boolean isNew = before == null && command instanceof Command.Register;
+        return growth.ifAdmitted(key, added, isNew, () -> attributed(key, () -> to.propose(command)));
+    }
+
+    private static @Nullable EncodedInstance statement(Command command) {
+        if (command instanceof Command.Register register) {
+            return register.instance();
+        }
+        if (command instanceof Command.Adopt adopt) {
+            return adopt.instance();
+        }
+        return command instanceof Command.Update update ? update.instance() : null;
     }
 
     /**
      * Proposes the release of an entry and registers its instance as ephemeral here once the release is applied. The
      * instance is kept even if the result of the proposal is unknown, because the release may still be applied later.
      */
-    public CompletableFuture<ProposeResult> release(PersistentEntry entry, Instance instance) {
-        ReleasedInstances.Release release = released.expect(entry, instance);
+    public CompletableFuture<ProposeResult> release(PersistentEntry entry, UnaryOperator<Instance> toEphemeral) {
+        ReleasedInstances.Release release = released.expect(entry, toEphemeral);
         return propose(new Command.Release(entry.key(), Expected.version(entry.version())))
                 .thenCompose(result -> result instanceof ProposeResult.Committed
                         ? released.whenShown(release).thenApply(shown -> result)
                         : CompletableFuture.completedFuture(result));
     }
 
+    /** Throws {@link io.rollcall.client.model.InvalidInstanceException} if the entry would be invalid or too large. */
     public CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs) {
         PersistentStore to = store;
-        return to == null ? refused() : attributed(key, () -> to.putMetadata(key, pairs));
+        if (to == null) {
+            return refused();
+        }
+        PersistentEntry before = entry(key);
+        long added = before == null ? 0 : addedBy(pairs, before);
+        return growth.ifAdmitted(key, added, false, () -> attributed(key, () -> to.putMetadata(key, pairs)));
+    }
+
+    private long addedBy(Map<String, String> pairs, PersistentEntry before) {
+        Instance merged = before.instance().withMoreMetadata(pairs);
+        WritableText.requirePairs("metadata", merged.metadata());
+        EncodedInstance after = PersistentEntry.encode(merged);
+        long added = EntryFootprint.of(before.key(), after) - EntryFootprint.of(before);
+        if (added > 0) {
+            growth.admission().admitGrown(after.members().length);
+        }
+        return added;
     }
 
     private CompletableFuture<ProposeResult> attributed(

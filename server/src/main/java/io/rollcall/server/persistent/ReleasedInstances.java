@@ -9,10 +9,10 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.Replica;
-import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.RequestOutcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +39,15 @@ final class ReleasedInstances {
         }
     }
 
-    record Release(Instance instance, CompletableFuture<Void> registered) {}
+    /** Holds no data of the entry, because a release that fails stays here until it expires. */
+    record Release(UnaryOperator<Instance> toEphemeral, CompletableFuture<Void> registered) {}
 
     ReleasedInstances(Loop loop) {
         this.loop = loop;
     }
 
-    Release expect(PersistentEntry entry, Instance instance) {
-        return releases.get(EntryVersion.of(entry), absent -> new Release(instance, new CompletableFuture<>()));
+    Release expect(PersistentEntry entry, UnaryOperator<Instance> toEphemeral) {
+        return releases.get(EntryVersion.of(entry), absent -> new Release(toEphemeral, new CompletableFuture<>()));
     }
 
     /** Waits for {@link #SHOWN_WITHIN} at most: a member that lags applies the release later. */
@@ -60,17 +61,18 @@ final class ReleasedInstances {
     void released(PersistentEntry last, Replica replica) {
         Release release = releases.asMap().remove(EntryVersion.of(last));
         if (release != null) {
-            loop.execute(() -> register(release, replica, loop.nanos()));
+            loop.execute(() -> register(last, release, replica, loop.nanos()));
         }
     }
 
-    private void register(Release release, Replica replica, long since) {
-        RegisteredInstance instance = new RegisteredInstance(release.instance, Registration.NONE);
+    private void register(PersistentEntry last, Release release, Replica replica, long since) {
+        RegisteredInstance instance =
+                new RegisteredInstance(release.toEphemeral.apply(last.instance()), Registration.NONE);
         // The lease starts now, and the instance must renew it from here on.
-        if (!(replica.register(instance, RequestOrigin.CLIENT) instanceof RequestOutcome.NotReady no)) {
+        if (!(replica.registerReleased(instance) instanceof RequestOutcome.NotReady no)) {
             release.registered.complete(null);
         } else if (loop.nanos() - since < RELEASED_WITHIN.toNanos()) {
-            loop.after(RETRY_DELAY, () -> register(release, replica, since));
+            loop.after(RETRY_DELAY, () -> register(last, release, replica, since));
         } else {
             log.warn("could not register the released entry {} as an ephemeral instance: {}", instance.key(), no.why());
         }

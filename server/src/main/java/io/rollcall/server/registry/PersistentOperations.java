@@ -83,8 +83,7 @@ public final class PersistentOperations {
             if (entry != null) {
                 return mode == Mode.PERSISTENT
                         ? new ChangeResult.Ephemeral(RequestOutcome.DONE)
-                        : new ChangeResult.Persistent(
-                                entries.release(entry, ConsistencyRules.ephemeral(entry.instance())));
+                        : new ChangeResult.Persistent(entries.release(entry, ConsistencyRules::ephemeral));
             }
             LiveInstance live = replica.get(key);
             if (live == null || mode == Mode.EPHEMERAL) {

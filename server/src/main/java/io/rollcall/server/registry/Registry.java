@@ -5,18 +5,16 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
-import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.RequestOutcome;
 import io.rollcall.server.health.CheckSpec;
 import io.rollcall.server.history.EventType;
 import io.rollcall.server.history.InstanceHistory;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.persistent.PersistentEntries;
 import java.util.Map;
 import java.util.Optional;
@@ -37,23 +35,22 @@ public final class Registry {
     private final Replica replica;
     private final PersistentEntries entries;
     private final ConsistencyRules rules;
-    private final int mostInstances;
     private final PersistentOperations persistent;
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
+    private final HeapBudget budget;
 
-    /** @param mostInstances number of ephemeral instances above which new ones are refused */
     public Registry(
             Replica replica,
             PersistentEntries entries,
             ConsistencyRules rules,
-            int mostInstances,
             Predicate<Caller> trust,
-            InstanceHistory history) {
+            InstanceHistory history,
+            HeapBudget budget) {
+        this.budget = budget;
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
-        this.mostInstances = mostInstances;
         this.persistent = new PersistentOperations(replica, entries);
         this.eurekaPeers = new EurekaPeerRequests(trust);
         this.history = history;
@@ -77,6 +74,10 @@ public final class Registry {
 
     public InstanceHistory history() {
         return history;
+    }
+
+    public HeapBudget budget() {
+        return budget;
     }
 
     public ChangeResult register(RegisteredInstance incoming, RequestOrigin origin) {
@@ -103,11 +104,14 @@ public final class Registry {
         return persistent.register(incoming.instance(), asked.registrar());
     }
 
-    /** Fast path for clients. If it returns false, nothing was changed, and {@link #register} gives the answer. */
+    /**
+     * Fast path for clients. If it returns false, nothing was changed, and {@link #register} gives the answer.
+     *
+     * @throws io.rollcall.replication.RegistryFullException if a limit refuses the instance
+     */
     public boolean registerEphemeral(RegisteredInstance incoming) {
         InstanceKey key = incoming.key().requireAddressable();
         return !entries.holds(key)
-                && !isFullFor(key)
                 && rules.mode(Optional.empty(), incoming.instance()) == Mode.EPHEMERAL
                 && replica.register(incoming, RequestOrigin.CLIENT) instanceof RequestOutcome.Done;
     }
@@ -122,16 +126,7 @@ public final class Registry {
     }
 
     private ChangeResult registerEphemeral(RegisteredInstance incoming, RequestOrigin origin) {
-        if (isFullFor(incoming.key())) {
-            replica.counters().count(ReplicationCounter.REFUSED_FULL);
-            history.add(incoming.key(), EventType.REFUSED, "could not register, because the registry is full");
-            throw new RegistryFullException(mostInstances);
-        }
         return new ChangeResult.Ephemeral(replica.register(incoming, origin));
-    }
-
-    private boolean isFullFor(InstanceKey key) {
-        return replica.size() >= mostInstances && replica.get(key) == null;
     }
 
     /** Renews a lease. A persistent entry has none: its renewal succeeds without effect. */
@@ -214,25 +209,14 @@ public final class Registry {
     }
 
     private ChangeResult putMetadataOfKnown(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
-        boolean isPersistent = entries.holds(key);
-        if (isPersistent && origin != RequestOrigin.EUREKA_PEER) {
-            CheckSpec.requireNone(pairs);
-        }
-        LiveInstance held = get(key);
-        if (held != null) {
-            Instance merged = held.encoded().instance().withMoreMetadata(pairs);
-            WritableText.requirePairs("metadata", merged.metadata());
-            if (isPersistent) {
-                // Rejects an entry that is too large to commit while the caller still waits for the answer.
-                PersistentEntry.encode(merged);
-            }
-        }
-        if (!isPersistent) {
+        if (!entries.holds(key)) {
             return new ChangeResult.Ephemeral(replica.putMetadata(key, pairs, origin));
         }
-        return origin == RequestOrigin.EUREKA_PEER
-                ? IGNORED
-                : new ChangeResult.Persistent(entries.putMetadata(key, pairs));
+        if (origin == RequestOrigin.EUREKA_PEER) {
+            return IGNORED;
+        }
+        CheckSpec.requireNone(pairs);
+        return new ChangeResult.Persistent(entries.putMetadata(key, pairs));
     }
 
     public Mode mode(Instance instance, RegistrationOptions asked) {

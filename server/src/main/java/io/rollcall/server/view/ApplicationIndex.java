@@ -19,15 +19,22 @@ final class ApplicationIndex {
     private static final int ROWS = 256;
     private static final ApplicationView[] NONE = {};
 
-    static final ApplicationIndex EMPTY =
-            new ApplicationIndex(Collections.nCopies(ROWS, NONE).toArray(ApplicationView[][]::new), StatusCounts.ZERO);
+    static final ApplicationIndex EMPTY = new ApplicationIndex(
+            Collections.nCopies(ROWS, NONE).toArray(ApplicationView[][]::new), StatusCounts.ZERO, 0);
 
     private final ApplicationView[][] rows;
     private final StatusCounts counts;
+    private final int size;
 
-    private ApplicationIndex(ApplicationView[][] rows, StatusCounts counts) {
+    private ApplicationIndex(ApplicationView[][] rows, StatusCounts counts, int size) {
         this.rows = rows;
         this.counts = counts;
+        this.size = size;
+    }
+
+    /** The number of applications. */
+    int size() {
+        return size;
     }
 
     StatusCounts counts() {
@@ -84,15 +91,17 @@ final class ApplicationIndex {
     private ApplicationIndex replaced(Set<String> names, Change change) {
         ApplicationView[][] next = rows.clone();
         StatusCounts nextCounts = counts;
+        int nextSize = size;
         for (String name : names) {
             ApplicationView before = get(name);
             ApplicationView after = change.apply(name, before);
             if (after != before) {
                 next[row(name)] = replaced(next[row(name)], before, after);
                 nextCounts = nextCounts.replaced(counts(before), counts(after));
+                nextSize += (after == null ? 0 : 1) - (before == null ? 0 : 1);
             }
         }
-        return new ApplicationIndex(next, nextCounts);
+        return new ApplicationIndex(next, nextCounts, nextSize);
     }
 
     private static ApplicationView[] replaced(

@@ -31,6 +31,10 @@ final class ChangeTimes {
         return expired;
     }
 
+    void forget(InstanceKey key) {
+        nanos.remove(key);
+    }
+
     int size() {
         return nanos.size();
     }

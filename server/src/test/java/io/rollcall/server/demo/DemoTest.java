@@ -13,6 +13,7 @@ import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.DigestKey;
 import io.rollcall.server.history.InstanceHistory;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.persistent.PersistentEntries;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
@@ -43,9 +44,9 @@ class DemoTest {
             replica,
             new PersistentEntries(change -> {}, loop, history),
             new ConsistencyRules(List.of()),
-            1_000,
             caller -> true,
-            history);
+            history,
+            new HeapBudget(1L << 30));
     private final Demo demo = new Demo(registry, loop, new SplittableRandom(14), wall, Demo.Share.ALL);
 
     private void tick() {

@@ -9,6 +9,7 @@ import io.rollcall.server.connections.Connections;
 import io.rollcall.server.http.RequestTimes;
 import io.rollcall.server.http.SteeredNode;
 import io.rollcall.server.measurement.TimeHistogram;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.view.RegistryReader;
 import io.rollcall.server.view.ViewPublisher;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class AllMetrics {
     private AllMetrics() {}
 
     static List<Metric> of(SteeredNode node) {
-        ViewPublisher publisher = new ViewPublisher(System::nanoTime, Duration.ofMinutes(3));
+        ViewPublisher publisher = new ViewPublisher(System::nanoTime, Duration.ofMinutes(3), new HeapBudget(1L << 30));
         MetricsResource resource = MetricsResource.of(
                 node.state,
                 node.registry,

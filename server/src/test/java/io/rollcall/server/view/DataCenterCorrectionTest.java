@@ -14,6 +14,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.memory.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -48,7 +49,7 @@ class DataCenterCorrectionTest {
         EncodedInstance encoded =
                 EncodedInstance.restored(INSTANCE.key(), members, InstanceStatus.UP, LeaseTerms.DEFAULT);
         LiveInstance shown = live(encoded);
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
         publisher.changed(shown);
         RegistryReader reader = reader(publisher);
 

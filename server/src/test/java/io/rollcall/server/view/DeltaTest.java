@@ -19,6 +19,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.memory.HeapBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,8 @@ class DeltaTest {
     private static final InstanceStatus[] STATUSES = InstanceStatus.values();
 
     private final AtomicLong nanos = new AtomicLong();
-    private final ViewPublisher publisher = new ViewPublisher(nanos::get, Duration.ofMinutes(3));
+    private final ViewPublisher publisher =
+            new ViewPublisher(nanos::get, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     private final RegistryReader reader = reader(publisher);
     private final AtomicLong updates = new AtomicLong();
 

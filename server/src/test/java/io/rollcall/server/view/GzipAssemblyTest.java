@@ -17,6 +17,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.format.Deflated;
 import io.rollcall.server.health.OddServer;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.testkit.Gzip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -78,7 +79,7 @@ class GzipAssemblyTest {
     @Test
     void compressed_answers_stay_valid_while_instances_change_and_renew() {
         RandomGenerator random = seeded(11);
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
         // Every instance has a new renewal time each time it is written.
         RegistryReader reader = new RegistryReader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
         for (int step = 0; step < 1_500; step++) {
@@ -120,12 +121,12 @@ class GzipAssemblyTest {
     void a_compressed_answer_decompresses_to_the_plain_one() {
         RegistryReader reader = registryOf(300);
         assertThat(plain(reader, Query.ALL, GZIP)).isEqualTo(plain(reader, Query.ALL, PLAIN));
-        RegistryReader empty = reader(new ViewPublisher(() -> 0, Duration.ofMinutes(3)));
+        RegistryReader empty = reader(new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30)));
         assertThat(plain(empty, Query.ALL, GZIP)).isEqualTo(plain(empty, Query.ALL, PLAIN));
     }
 
     private static RegistryReader registryOf(int instances) {
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
         fill(publisher, 3, instances);
         return reader(publisher);
     }

@@ -13,6 +13,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.format.Deflated;
 import io.rollcall.server.format.GzipRecompressor;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.ManualLoop;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IdleRecompressorTest {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     private final RegistryReader reader = reader(publisher);
     private final ManualLoop loop = new ManualLoop();
     private final IdleRecompressor quiet = new IdleRecompressor(reader, loop);

@@ -18,6 +18,7 @@ import io.rollcall.replication.ReplicaSettings;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.server.memory.HeapBudget;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,7 +30,7 @@ class ReadYourWriteTest {
     private static final int THREADS = 4;
     private static final int ROUNDS = 150;
 
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     private final Replica replica = new Replica(
             new NodeId("a", 1),
             ReplicaSettings.DEFAULT,

@@ -8,6 +8,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.memory.HeapBudget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -60,7 +61,8 @@ class RecentChangesTest {
             RandomGenerator random = seeded(seed);
             int instances = random.nextInt(1, 6_000);
             AtomicLong now = new AtomicLong();
-            ViewPublisher publisher = new ViewPublisher(now::get, Duration.ofNanos(RETENTION));
+            ViewPublisher publisher =
+                    new ViewPublisher(now::get, Duration.ofNanos(RETENTION), new HeapBudget(1L << 30));
             List<Change> plain = new ArrayList<>();
             BitSet shown = new BitSet();
             for (int step = 0; step < 12_000; step++) {
@@ -85,7 +87,7 @@ class RecentChangesTest {
     @Test
     void one_call_removes_all_expired_changes_in_several_batches() {
         AtomicLong now = new AtomicLong();
-        ViewPublisher publisher = new ViewPublisher(now::get, Duration.ofNanos(RETENTION));
+        ViewPublisher publisher = new ViewPublisher(now::get, Duration.ofNanos(RETENTION), new HeapBudget(1L << 30));
         for (int i = 0; i < 20_000; i++) {
             now.set(i < 19_999 ? 1 : 2);
             publisher.changed(change(i, i));

@@ -13,6 +13,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.format.Deflated;
 import io.rollcall.server.format.InstanceJson;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.testkit.Eventually;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +30,7 @@ class RenderedOnceTest {
     private static final Rendering COMPACT = new Rendering(Rendering.Format.JSON, true, true);
 
     private final AtomicInteger written = new AtomicInteger();
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3));
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     private final RegistryReader reader = new RegistryReader(
             publisher,
             lease -> {

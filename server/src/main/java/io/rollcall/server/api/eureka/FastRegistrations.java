@@ -6,6 +6,8 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.raft.entry.Command;
+import io.rollcall.replication.RegistryFullException;
+import io.rollcall.server.api.ChangeResponses;
 import io.rollcall.server.api.Parameters;
 import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.ClientAddress;
@@ -66,6 +68,8 @@ record FastRegistrations(Registry registry, InstantSource wall) implements FastP
         } catch (MalformedDocumentException | InvalidInstanceException refused) {
             // The resource repeats the check and reports the problem.
             return null;
+        } catch (RegistryFullException full) {
+            return ChangeResponses.full(String.valueOf(full.getMessage())).reply();
         }
     }
 }

@@ -1,0 +1,26 @@
+package io.rollcall.replication;
+
+import io.rollcall.client.model.InstanceKey;
+
+/**
+ * Decides whether the registry may grow. The {@link Replica} asks under its lock before it changes anything, so the
+ * methods must return quickly. It never asks about a change that takes no more heap than before.
+ */
+public interface Admission {
+    Admission UNLIMITED = new Admission() {};
+
+    /**
+     * Checks a change that adds {@code bytes} of heap.
+     *
+     * @param isNew whether the change adds an instance
+     * @throws RegistryFullException if a limit forbids the change
+     */
+    default void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {}
+
+    /**
+     * Checks the size to which a change of metadata grows a statement.
+     *
+     * @throws io.rollcall.client.model.InvalidInstanceException if it is too large
+     */
+    default void admitGrown(int statementBytes) {}
+}

@@ -1,0 +1,76 @@
+package io.rollcall.server.registry;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.replication.Admission;
+import io.rollcall.replication.RegistryFullException;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.server.config.Config;
+import io.rollcall.server.config.Keys;
+import io.rollcall.server.history.EventType;
+import io.rollcall.server.history.InstanceHistory;
+import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
+import io.rollcall.server.persistent.PersistentEntries;
+
+/**
+ * The limits of the registry, for ephemeral instances and persistent entries together: their number, their share of the
+ * heap budget, and the size to which one can grow. Thread-safe.
+ */
+public final class RegistryLimits implements Admission {
+    /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
+    private static final int REPETITION_BYTES = 256;
+
+    private final Replica replica;
+    private final PersistentEntries entries;
+    private final InstanceHistory history;
+    private final HeapBudget budget;
+    private final int maxInstances;
+    private final int maxDocumentKib;
+
+    private RegistryLimits(
+            Config config, HeapBudget budget, Replica replica, PersistentEntries entries, InstanceHistory history) {
+        this.replica = replica;
+        this.entries = entries;
+        this.history = history;
+        this.budget = budget;
+        this.maxInstances = config.get(Keys.LIMIT_INSTANCES);
+        this.maxDocumentKib = config.get(Keys.LIMIT_DOCUMENT);
+    }
+
+    /** Makes both stores report to the budget, and ask the limits before they grow. */
+    public static void enforce(
+            Config config, HeapBudget budget, Replica replica, PersistentEntries entries, InstanceHistory history) {
+        RegistryLimits limits = new RegistryLimits(config, budget, replica, entries, history);
+        budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
+        replica.limitBy(limits);
+        entries.limitBy(limits);
+    }
+
+    @Override
+    public void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {
+        if (isNew && replica.size() + entries.sizeWithProposed() >= maxInstances) {
+            replica.counters().count(ReplicationCounter.REFUSED_FULL);
+            throw refusal(key, "the registry holds " + maxInstances + " instances, as many as limits.instances allows");
+        }
+        boolean usesReserve = origin == RequestOrigin.EUREKA_PEER || (!isNew && bytes <= REPETITION_BYTES);
+        if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
+            throw refusal(key, budget.refuse(Share.REGISTRY));
+        }
+    }
+
+    private RegistryFullException refusal(InstanceKey key, String why) {
+        history.add(key, EventType.REFUSED, "could not register, because the registry is full");
+        return new RegistryFullException(why);
+    }
+
+    @Override
+    public void admitGrown(int statementBytes) {
+        if (statementBytes > maxDocumentKib * 1_024) {
+            throw new InvalidInstanceException("with this metadata the instance would have " + statementBytes
+                    + " bytes, more than the " + maxDocumentKib + " KiB that limits.document-kib allows");
+        }
+    }
+}
