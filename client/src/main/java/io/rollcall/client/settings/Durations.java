@@ -1,26 +1,52 @@
 package io.rollcall.client.settings;
 
 import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses durations such as {@code 500ms}, {@code 30s}, {@code 5m} and {@code 2h}. */
+/** Parses durations such as {@code 500ms}, {@code 2h}, {@code 1m30s} and {@code PT1M}, in any letter case. */
 public final class Durations {
-    private static final Pattern FORM = Pattern.compile("[0-9]{1,9}(ms|s|m|h)");
+    /** One group for each of {@link #UNITS}. */
+    private static final Pattern PARTS = Pattern.compile(
+            "(?=[0-9])(?:([0-9]{1,9})d ?)?(?:([0-9]{1,9})h ?)?(?:([0-9]{1,9})m ?)?(?:([0-9]{1,9})s ?)?(?:([0-9]{1,9})ms)?",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final List<ChronoUnit> UNITS =
+            List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS, ChronoUnit.MILLIS);
 
     private Durations() {}
 
     /**
-     * Parses a duration such as {@code 30s}.
+     * Parses a duration such as {@code 30s}. It is never negative.
      *
      * @throws IllegalArgumentException if the text has another form
      */
     public static Duration parse(String text) {
-        if (!FORM.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a duration such as 30s");
+        Matcher parts = PARTS.matcher(text);
+        if (!parts.matches()) {
+            return iso8601(text);
         }
-        return text.endsWith("ms")
-                ? Duration.ofMillis(Long.parseLong(text.substring(0, text.length() - 2)))
-                : Duration.parse("PT" + text);
+        Duration sum = Duration.ZERO;
+        for (int i = 0; i < UNITS.size(); i++) {
+            String amount = parts.group(i + 1);
+            sum = amount == null ? sum : sum.plus(Long.parseLong(amount), UNITS.get(i));
+        }
+        return sum;
+    }
+
+    private static Duration iso8601(String text) {
+        String refusal = "'" + text + "' is not a duration such as 30s";
+        if (text.contains("-")) {
+            throw new IllegalArgumentException(refusal);
+        }
+        try {
+            return Duration.parse(text);
+        } catch (DateTimeParseException wrong) {
+            throw new IllegalArgumentException(refusal, wrong);
+        }
     }
 
     /** Parses a duration. Throws IllegalArgumentException also if it is not within these bounds. */

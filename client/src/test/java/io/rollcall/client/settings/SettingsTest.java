@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
@@ -28,7 +29,41 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5", "s", "5 s", "-5s", "5d", "1.5s", "9999999999s"})
+    @CsvSource({
+        "500ms, 500",
+        "30S, 30000",
+        "1m30s, 90000",
+        "1m 30s, 90000",
+        "1M, 60000",
+        "1m1ms, 60001",
+        "1h1s, 3601000",
+        "1d, 86400000",
+        "PT1M, 60000",
+        "pt0.5s, 500",
+        "P1DT1H, 90000000"
+    })
+    void a_duration_may_have_several_units_or_the_form_of_iso_8601(String text, long millis) {
+        assertThat(Durations.parse(text)).isEqualTo(Duration.ofMillis(millis));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "5",
+                "s",
+                "5 s",
+                "-5s",
+                "5w",
+                "1.5s",
+                "9999999999s",
+                "30s1m",
+                "1m30",
+                "PT-1S",
+                "-PT1S",
+                "P1M",
+                "P"
+            })
     void a_text_of_another_form_is_no_duration(String text) {
         assertThatThrownBy(() -> Durations.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
