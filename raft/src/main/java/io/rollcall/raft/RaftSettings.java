@@ -135,7 +135,8 @@ public record RaftSettings(
         return dataDir.resolve(ENGINE_DIRECTORY).resolve(groupId(cluster).toString());
     }
 
-    boolean hasLog() {
+    /** Whether the data directory has a log of this group. */
+    public boolean hasLog() {
         return Files.exists(groupDirectory());
     }
 

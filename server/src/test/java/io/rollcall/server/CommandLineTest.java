@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.RunningNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +50,7 @@ class CommandLineTest {
                 "--prot 1|unknown option '--prot'; did you mean --port?|rollcall --help",
                 "serve --datadir=x|unknown option '--datadir'; did you mean --data-dir?|rollcall serve --help",
                 "--cluster-secret x|unknown option '--cluster-secret'; did you mean --cluster-secret-file?|--help",
+                "--server.port=9000|--server.port is a setting of a Eureka server; use port|rollcall --help",
                 "sevre|unknown command 'sevre'; did you mean serve?|rollcall --help",
                 "raft stauts|unknown command 'stauts'; did you mean status?|rollcall raft --help",
                 "help setings|unknown command 'setings'; did you mean settings?|rollcall --help",
@@ -127,16 +130,34 @@ class CommandLineTest {
     }
 
     @Test
-    void serve_prints_three_lines_answers_and_ends_with_0_when_told_to_stop() throws Exception {
+    void serve_prints_four_lines_answers_and_ends_with_0_when_told_to_stop() throws Exception {
         try (TestProcess process = start("serve", "--port", "0")) {
-            List<String> lines = awaitLines(process, 3);
+            List<String> lines = awaitLines(process, 4);
 
             assertThat(lines.get(0)).matches("Rollcall page:   http://localhost:\\d+/");
             assertThat(lines.get(1)).matches("Eureka clients:  http://localhost:\\d+/eureka/");
             assertThat(lines.get(2)).startsWith("One node in development mode");
+            assertThat(lines.get(3))
+                    .isEqualTo("Data directory:  " + Path.of("rollcall-data").toAbsolutePath()
+                            + " (no persistent entries)");
             Eventually.until(() -> get(page(lines) + "health/ready").equals("{\"status\":\"UP\"}"));
             assertThat(process.stop()).isZero();
             assertThat(process.output().lines()).containsExactlyElementsOf(lines);
+        }
+    }
+
+    @Test
+    void serve_says_that_its_data_directory_has_persistent_entries() throws Exception {
+        try (RunningNode node = new RunningNode("data-dir=" + folder)) {
+            node.putJson(
+                            "/api/v1/instances/DB/db-1?ephemeral=false",
+                            InstanceBody.up("DB", "db-1").json())
+                    .expect(200);
+        }
+
+        try (TestProcess process = start("serve", "--port", "0", "--data-dir", folder.toString())) {
+            assertThat(awaitLines(process, 4).get(3))
+                    .isEqualTo("Data directory:  " + folder + " (has the log of the persistent entries)");
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.command;
 
 import io.rollcall.server.config.InvalidConfigException;
 import io.rollcall.server.config.NearNames;
+import io.rollcall.server.config.UnknownKeys;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine;
@@ -170,6 +172,10 @@ public final class Commands {
     }
 
     private static String unknown(String typed, CommandLine command) {
+        Optional<String> ofEureka = typed.startsWith("--") ? UnknownKeys.ofEureka(typed) : Optional.empty();
+        if (ofEureka.isPresent()) {
+            return typed + " " + ofEureka.get();
+        }
         if (typed.startsWith("-")) {
             return "unknown option '" + typed + "'"
                     + suggestion(typed, command.getCommandSpec().optionsMap().keySet());

@@ -3,6 +3,7 @@ package io.rollcall.server.command;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.console.Console;
+import io.rollcall.server.node.RaftConfig;
 import io.rollcall.server.node.RegistryNode;
 import io.rollcall.server.node.WarmUp;
 import java.util.Map;
@@ -23,9 +24,21 @@ record ServeCommand(Map<String, String> environment) implements Command {
     @Override
     public int run(ParseResult parsed, Console console) {
         Config config = GivenSettings.of(parsed, environment).config();
+        // The start of a Raft member creates a log, so look first.
+        String data = dataDirectory(config);
         RegistryNode node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));
         NodeProcess.closeAtExit(node::close);
         NodeProcess.greet(config, node.port(), console.out());
+        console.out().println("Data directory:  " + data);
+        console.out().flush();
         return NodeProcess.awaitExit();
+    }
+
+    /** A relative data-dir depends on the working directory, so a start from another one finds no entries. */
+    private static String dataDirectory(Config config) {
+        String content = RaftConfig.settings(config)
+                .map(raft -> raft.hasLog() ? "has the log of the persistent entries" : "no persistent entries")
+                .orElse("not used without raft.members");
+        return config.get(Keys.DATA_DIR).toAbsolutePath().normalize() + " (" + content + ")";
     }
 }

@@ -46,14 +46,23 @@ public final class Config {
      */
     public static Config resolve(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
         List<String> warnings = new ArrayList<>();
-        Map<String, RawValue> found = new LinkedHashMap<>();
-        found.putAll(EurekaVariables.read(environment, warnings));
-        file.ifPresent(path -> found.putAll(ConfigFile.read(path, warnings)));
+        Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings));
+        Optional<Path> path = file.map(ConfigFile::locate);
+        path.ifPresent(named -> found.putAll(ConfigFile.read(named, warnings)));
         found.putAll(EnvironmentVariables.read(environment, warnings));
-        flags.forEach((name, text) -> found.put(name, RawValue.typed(text, "flag --" + name)));
+        flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
+        UnknownKeys.requireNone(found);
+        Shorthands shorthands = new Shorthands(environment, warnings);
+        found.replaceAll((name, given) -> shorthands.replace(key(name), given));
         LegacyValues.keepWhereNeeded(found, warnings);
         warnings.forEach(log::warn);
-        return new Config(applyPrecedence(found)).checked();
+        path.ifPresent(named -> found.replaceAll((name, given) ->
+                given.isFromFile() ? NamedPaths.besideConfig(key(name), given, named, log::info) : given));
+        return new Config(withDefaults(found)).checked();
+    }
+
+    private static Key<?> key(String name) {
+        return Objects.requireNonNull(Keys.find(name), name);
     }
 
     /** Returns the defaults, overridden by the given values. For tests and embedding. */
@@ -61,21 +70,15 @@ public final class Config {
         return resolve(Optional.empty(), Map.of(), values);
     }
 
-    private static Map<Key<?>, Value> applyPrecedence(Map<String, RawValue> found) {
+    private static Map<Key<?>, Value> withDefaults(Map<String, RawValue> found) {
         Map<Key<?>, Value> settings = new LinkedHashMap<>();
-        Map<String, RawValue> left = new LinkedHashMap<>(found);
         for (Key<?> key : Keys.all()) {
-            RawValue given = left.remove(key.name());
+            RawValue given = found.get(key.name());
             String written = given == null ? null : given.text();
             String text = written == null ? key.fallback() : written;
             String source = given == null || written == null ? "default" : given.source();
             settings.put(key, new Value(text, key.read(text, source), source));
         }
-        left.forEach((name, given) -> {
-            List<String> names = Keys.all().stream().map(Key::name).toList();
-            throw new InvalidConfigException(
-                    name + " (from " + given.source() + ") is no key; allowed are " + String.join(", ", names));
-        });
         return settings;
     }
 

@@ -14,10 +14,13 @@ final class ConfigFile {
 
     private ConfigFile() {}
 
+    /** Scripts and env files written on Windows leave a carriage return at the end of the path. */
+    static Path locate(Path given) {
+        return Files.exists(given) ? given : Path.of(given.toString().strip());
+    }
+
     /** Returns the values by key name, and adds a warning for each ignored part. */
-    static Map<String, RawValue> read(Path given, List<String> warnings) {
-        // Scripts and env files written on Windows leave a carriage return at the end of the path.
-        Path path = Files.exists(given) ? given : Path.of(given.toString().strip());
+    static Map<String, RawValue> read(Path path, List<String> warnings) {
         String source = "file " + path;
         try {
             String text = TextFile.read(path, MAX_BYTES).text();

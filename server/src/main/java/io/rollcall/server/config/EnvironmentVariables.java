@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -16,8 +17,8 @@ final class EnvironmentVariables {
     private static final String FILE = "ROLLCALL_CONFIG";
 
     /** Variables that Kubernetes sets for each Service, and Docker for each link. */
-    private static final Pattern SERVICE_LINK = Pattern.compile(
-            "ROLLCALL_(.+_)?(SERVICE_(HOST|PORT(_.+)?)|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile(".+_(SERVICE_(HOST|PORT(_.+)?)|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
     private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://\\S+:[0-9]+\\s*");
 
@@ -38,16 +39,15 @@ final class EnvironmentVariables {
             if (isServiceLink(variable, text)) {
                 links.add(variable);
             } else if (key != null) {
-                found.put(key.name(), RawValue.typed(text, "environment variable " + variable));
+                RawValue given = RawValue.typed(text, "environment variable " + variable);
+                if (MisspelledVariables.isStrict(variable) || given.fits(key, warnings)) {
+                    found.put(key.name(), given);
+                }
             } else {
-                requireNoMisspelling(variable, keys);
-                others.add(variable);
+                ignore(variable, others, warnings);
             }
         });
-        if (!links.isEmpty()) {
-            warnings.add("ignored, because Kubernetes sets them for a Service: " + String.join(", ", links)
-                    + "; enableServiceLinks: false in the pod's spec leaves them out");
-        }
+        warnOfServiceLinks(links, warnings);
         if (!others.isEmpty()) {
             warnings.add("no settings, and ignored: environment variables " + String.join(", ", others)
                     + "; rollcall config lists the settings");
@@ -55,44 +55,28 @@ final class EnvironmentVariables {
         return found;
     }
 
-    private static boolean isServiceLink(String variable, String text) {
+    static void warnOfServiceLinks(List<String> links, List<String> warnings) {
+        if (!links.isEmpty()) {
+            warnings.add("ignored, because Kubernetes sets them for a Service: " + String.join(", ", links)
+                    + "; enableServiceLinks: false in the pod's spec leaves them out");
+        }
+    }
+
+    static boolean isServiceLink(String variable, String text) {
         return SERVICE_LINK.matcher(variable).matches()
                 || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
     }
 
-    private static void requireNoMisspelling(String variable, Map<String, Key<?>> keys) {
-        List<String> names = List.copyOf(keys.keySet());
-        String nearest = NearNames.closest(variable, names);
-        String group = group(variable, keys);
-        if (NearNames.distance(variable, nearest) <= NearNames.MAX_DISTANCE) {
-            throw unknown(variable, nearest, "");
+    private static void ignore(String variable, List<String> others, List<String> warnings) {
+        Optional<String> message = MisspelledVariables.hint(variable)
+                .map(hint -> "environment variable " + variable + " sets nothing; " + hint
+                        + ". Rename the variable if it belongs to another program");
+        if (message.isEmpty()) {
+            others.add(variable);
+        } else if (MisspelledVariables.isStrict(variable)) {
+            throw new InvalidConfigException(message.get());
+        } else {
+            warnings.add(message.get());
         }
-        if (!group.isEmpty()) {
-            List<String> members =
-                    names.stream().filter(name -> name.startsWith(group)).toList();
-            throw unknown(
-                    variable,
-                    NearNames.closest(variable, members),
-                    "; settings that begin with " + group + ": " + String.join(", ", members));
-        }
-    }
-
-    private static InvalidConfigException unknown(String variable, String meant, String others) {
-        return new InvalidConfigException("environment variable " + variable + " sets nothing; " + meant
-                + " is probably meant" + others + ". Rename the variable if it belongs to another program");
-    }
-
-    /** Returns the prefix that the variable shares with a group of settings, such as ROLLCALL_RAFT_, or "". */
-    private static String group(String variable, Map<String, Key<?>> keys) {
-        for (Map.Entry<String, Key<?>> each : keys.entrySet()) {
-            String name = each.getValue().name();
-            int dot = name.indexOf('.');
-            String group = (dot < 0 ? each.getKey() : each.getKey().substring(0, PREFIX.length() + dot)) + "_";
-            boolean shared = dot >= 0 || keys.keySet().stream().anyMatch(other -> other.startsWith(group));
-            if (shared && (variable + "_").startsWith(group)) {
-                return group;
-            }
-        }
-        return "";
     }
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.config;
 import io.rollcall.client.settings.Durations;
 import io.rollcall.client.settings.Setting;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -23,10 +24,16 @@ public record Key<T>(
     enum Kind {
         /** The characters as written: {@code 0123} is not a number. */
         TEXT(""),
+        /** Text that is the path of a file. */
+        FILE(""),
+        /** Text that is the path of a directory. */
+        DIRECTORY(""),
         /** A number, boolean or duration, in any spelling that YAML allows. */
         SCALAR(""),
         /** Text with commas between its parts, or a YAML list of the parts. */
         COMMAS(","),
+        /** The same, where a part may name a file. */
+        PEERS(","),
         /** Text with semicolons between its parts, or a YAML list. Each part may also be a name and a value. */
         SEMICOLONS(";");
 
@@ -38,6 +45,10 @@ public record Key<T>(
 
         boolean isList() {
             return !separator.isEmpty();
+        }
+
+        boolean isText() {
+            return !isList() && this != SCALAR;
         }
     }
 
@@ -64,6 +75,14 @@ public record Key<T>(
             default -> throw new IllegalArgumentException("not a truth value");
         };
         return new Key<>(name, Boolean.toString(fallback), "true or false", meaning, reading, Kind.SCALAR);
+    }
+
+    /** A key whose value is one of these lower-case words, written in any letter case. */
+    static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
+        return new Key<>(name, fallback, allowed, meaning, text -> Arrays.stream(words)
+                .filter(text::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("not allowed")));
     }
 
     static Key<Integer> number(String name, int fallback, int least, int most, String meaning) {
@@ -99,7 +118,20 @@ public record Key<T>(
     }
 
     public String environmentName() {
+        return environmentName(name);
+    }
+
+    static String environmentName(String name) {
         return "ROLLCALL_" + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    }
+
+    boolean allows(String text) {
+        try {
+            var unused = reading.apply(text);
+            return true;
+        } catch (IllegalArgumentException wrong) {
+            return false;
+        }
     }
 
     /** Parses a value, or throws {@link InvalidConfigException} with its source. */

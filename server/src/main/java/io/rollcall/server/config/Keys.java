@@ -49,12 +49,13 @@ public final class Keys {
     public static final Key<Optional<Path>> ACCESS_FILE = file(
             "access.file",
             "File that lists who may do what, one `NAME ROLE SECRET` a line. With it, every request except `/health` needs credentials. Read again every second.");
-    public static final Key<String> ACCESS_ANONYMOUS = text(
+    public static final Key<String> ACCESS_ANONYMOUS = add(Key.word(
             "access.anonymous",
             "none",
             "none or all",
             "`all`: callers without known credentials may do everything, as without `access.file`. For the time in which clients get their credentials.",
-            List.of("none", "all")::contains);
+            "none",
+            "all"));
     public static final Key<Boolean> ACCESS_STRICT_VIPS = add(
             Key.flag(
                     "access.strict-vips",
@@ -120,7 +121,8 @@ public final class Keys {
                     throw new IllegalArgumentException("blank");
                 }
                 return Path.of(text);
-            }));
+            },
+            Key.Kind.DIRECTORY));
     public static final Key<List<String>> PERSISTENT_APPLICATIONS = add(new Key<>(
             "persistent.applications",
             "",
@@ -269,18 +271,23 @@ public final class Keys {
             "0s",
             "5m",
             "How long requests in flight may take to finish when the node stops."));
-    public static final Key<String> LOG_LEVEL = text(
+    public static final Key<String> LOG_LEVEL = add(Key.word(
             "log.level",
             "info",
             "one of error, warn, info, debug, trace",
             "How much is logged.",
-            List.of("error", "warn", "info", "debug", "trace")::contains);
-    public static final Key<String> LOG_FORMAT = text(
+            "error",
+            "warn",
+            "info",
+            "debug",
+            "trace"));
+    public static final Key<String> LOG_FORMAT = add(Key.word(
             "log.format",
             "text",
             "text or json",
             "How each line of the log is written; `json` is one JSON object a line.",
-            List.of("text", "json")::contains);
+            "text",
+            "json"));
     public static final Key<Boolean> LOG_REQUESTS =
             add(Key.flag("log.requests", false, "Whether each request is logged, see docs/logs.md."));
 
@@ -311,11 +318,12 @@ public final class Keys {
                 "",
                 "the path of a file",
                 meaning,
-                text -> text.isBlank() ? Optional.empty() : Optional.of(Path.of(text))));
+                text -> text.isBlank() ? Optional.empty() : Optional.of(Path.of(text)),
+                Key.Kind.FILE));
     }
 
     private static Key<List<PeerSource>> peers(String name, AddressForm form, String meaning) {
-        return parts(name, "", form.forms(), meaning, Key.Kind.COMMAS, text -> PeerSource.parse(text, form));
+        return parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form));
     }
 
     /** A key with a long value: the error message names the wrong part instead of repeating the whole value. */

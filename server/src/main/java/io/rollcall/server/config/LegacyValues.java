@@ -9,9 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps values that the first release read differently, such as the name {@code 0123}, which it read as 83. A node
@@ -38,10 +36,10 @@ final class LegacyValues {
         keys.addAll(Keys.all());
         for (Key<?> key : keys) {
             RawValue given = found.get(key.name());
-            if (given == null || key.kind() != Key.Kind.TEXT || given.earlier().equals(given.text())) {
+            if (given == null || !key.kind().isText() || given.earlier().equals(given.text())) {
                 continue;
             }
-            String reason = read(key, given.earlier()).isPresent() ? readings.reasonToKeep(key, given) : "";
+            String reason = key.allows(given.earlier()) ? readings.reasonToKeep(key, given) : "";
             if (!reason.isEmpty()) {
                 found.put(key.name(), RawValue.of(given.earlier(), given.source()));
                 warnings.add(warning(key, given, reason));
@@ -51,16 +49,18 @@ final class LegacyValues {
 
     private static String warning(Key<?> key, RawValue given, String reason) {
         String line = key.name() + ": " + TextNode.valueOf(given.earlier());
-        boolean inFile = given.source().startsWith("file ");
         return key.name() + " (from " + given.source() + ") stays " + TextNode.valueOf(given.earlier())
                 + ", as the first release read it: " + reason + ". To make that plain, write this line into "
-                + (inFile ? "the file: " : "the configuration file, and remove the " + given.source() + ": ") + line;
+                + (given.isFromFile()
+                        ? "the file: "
+                        : "the configuration file, and remove the " + given.source() + ": ")
+                + line;
     }
 
     /** Returns why the node depends on the earlier reading; empty if it does not. */
     private String reasonToKeep(Key<?> key, RawValue given) {
         String text = given.text() == null ? key.fallback() : given.text();
-        if (read(key, text).isEmpty()) {
+        if (!key.allows(text)) {
             return "the value as it is written is not allowed";
         }
         if (key.equals(Keys.NAME)) {
@@ -70,10 +70,12 @@ final class LegacyValues {
             Path file = dataDirectory().resolve(value(Keys.NAME)).resolve(MEMBER_FILE);
             return linesOf(file).contains("cluster " + given.earlier()) ? "the data belongs to that group" : "";
         }
-        Path earlier = path(key, given.earlier());
-        Path written = path(key, text);
-        boolean inUse = earlier != null && Files.exists(earlier) && (written == null || !Files.exists(written));
+        boolean inUse = exists(key, given.earlier()) && !exists(key, text);
         return inUse ? "that path exists" : "";
+    }
+
+    private static boolean exists(Key<?> key, String text) {
+        return NamedPaths.of(key, text).stream().map(Path::of).anyMatch(Files::exists);
     }
 
     private String reasonToKeepName(String earlier, String text) {
@@ -96,22 +98,6 @@ final class LegacyValues {
     private String value(Key<?> key) {
         RawValue given = found.get(key.name());
         return given == null || given.text() == null ? key.fallback() : given.text();
-    }
-
-    /** Returns the parsed value; empty if the text is not allowed. */
-    private static Optional<Object> read(Key<?> key, String text) {
-        try {
-            return Optional.of(key.reading().apply(text));
-        } catch (IllegalArgumentException wrong) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns the parsed value if it is a path, otherwise null. */
-    private static @Nullable Path path(Key<?> key, String text) {
-        Object value = read(key, text).orElse(null);
-        Object inside = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-        return inside instanceof Path path ? path : null;
     }
 
     private static List<String> linesOf(Path file) {

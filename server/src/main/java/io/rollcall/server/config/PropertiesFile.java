@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Reads a configuration file in the format of {@link Properties}: lines of the form {@code key=value}. */
 final class PropertiesFile {
     private static final Pattern COMMENT = Pattern.compile("\\s*([#!].*)?");
-    private static final Pattern ENTRY = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9.-]*\\s*=.*");
+    private static final Pattern ENTRY = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9._-]*\\s*=.*");
 
     /** A single backslash that {@link Properties} would silently drop, as in {@code C:\rollcall}. */
     private static final Pattern LOST_BACKSLASH =
@@ -63,8 +63,12 @@ final class PropertiesFile {
         Map<String, RawValue> found = new LinkedHashMap<>();
         for (String name : new TreeSet<>(entries.stringPropertyNames())) {
             // Java would keep blanks and quotes around a value, which are never intended.
-            String value = RawValue.typed(entries.getProperty(name, ""), source).text();
-            found.put(name, RawValue.of(String.valueOf(value), source));
+            RawValue typed = RawValue.typed(entries.getProperty(name, ""), source);
+            String value = String.valueOf(typed.text());
+            Key<?> key = Keys.find(name);
+            // Where a key allows the empty value, as health.allow does, it has its own meaning.
+            boolean isDefault = value.isEmpty() && key != null && !key.allows(value);
+            found.put(name, isDefault ? RawValue.none(source) : new RawValue(value, value, source, typed.comment()));
         }
         return found;
     }

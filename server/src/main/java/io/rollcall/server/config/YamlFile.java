@@ -74,6 +74,9 @@ final class YamlFile {
                 put(name, RawValue.of(String.join(key.kind().separator, items(key)), source));
             } else if (value == JsonToken.START_OBJECT) {
                 mapping(name + ".");
+            } else if (value == JsonToken.START_ARRAY && key == null) {
+                parser.skipChildren();
+                put(name, RawValue.none(source));
             } else if (value == JsonToken.START_ARRAY) {
                 throw new InvalidConfigException(name + " (from " + source + ") is a list; one value is allowed");
             } else {

@@ -5,6 +5,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +84,10 @@ public final class AllowList {
         int colon = end >= 0 || text.indexOf(':') == text.lastIndexOf(':') ? text.indexOf(':', Math.max(end, 0)) : -1;
         String where = colon < 0 ? text : text.substring(0, colon);
         PortRange ports = colon < 0 ? PortRange.ALL : PortRange.parse(text.substring(colon + 1));
-        boolean isWord = where.equals("loopback") || where.equals("registrar");
-        return new Entry(where, isWord ? null : AddressRange.parse(unbracketed(where)), ports);
+        String word = where.toLowerCase(Locale.ROOT);
+        return word.equals("loopback") || word.equals("registrar")
+                ? new Entry(word, null, ports)
+                : new Entry(where, AddressRange.parse(unbracketed(where)), ports);
     }
 
     private static String unbracketed(String text) {

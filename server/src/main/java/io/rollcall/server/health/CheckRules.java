@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Excerpt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -83,7 +84,9 @@ public final class CheckRules {
         if (words.isEmpty()) {
             throw new IllegalArgumentException("the kind after the colon is missing: tcp, http, https or none");
         }
-        return new Rule(InstanceKey.appName(names), check(words.get(0), words.subList(1, words.size())));
+        return new Rule(
+                InstanceKey.appName(names),
+                check(words.get(0).toLowerCase(Locale.ROOT), words.subList(1, words.size())));
     }
 
     private static Optional<CheckSpec> check(String kind, List<String> settings) {

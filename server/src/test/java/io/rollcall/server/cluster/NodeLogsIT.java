@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("persistent")
 class NodeLogsIT {
     /** What a node prints for the person who started it, and the test kit when the process ends. */
-    private static final Pattern OTHERS =
-            Pattern.compile("Rollcall page: .*|Eureka clients: .*|Node . of a cluster.*|\\(the output ends: .*");
+    private static final Pattern OTHERS = Pattern.compile(
+            "Rollcall page: .*|Eureka clients: .*|Data directory: .*|Node . of a cluster.*|\\(the output ends: .*");
 
     private static final Pattern LINE = Pattern.compile("\\S+Z (INFO |WARN ) \\w+ - (.+)");
     private static final Pattern ADVICE = Pattern.compile("chmod 600|If this happens often, give|check that|check it"

@@ -170,9 +170,21 @@ class ConfigFileTest {
     }
 
     @Test
+    void an_empty_property_means_the_default_unless_the_key_allows_an_empty_value() throws IOException {
+        Config config = config("port=\nname= # later\nlog.level=\"\"\nhealth.allow=\n");
+
+        assertThat(config.get(Keys.PORT)).isEqualTo(8761);
+        assertThat(config.get(Keys.NAME)).isEqualTo("rollcall");
+        assertThat(config.get(Keys.LOG_LEVEL)).isEqualTo("info");
+        assertThat(config.setting(Keys.HEALTH_ALLOW).text()).isEmpty();
+    }
+
+    @Test
     void a_carriage_return_after_the_file_name_is_ignored() throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "port: 1");
 
-        assertThat(ConfigFile.read(Path.of(file + "\r"), warnings)).containsOnlyKeys("port");
+        assertThat(Config.resolve(Optional.of(Path.of(file + "\r")), Map.of(), Map.of())
+                        .get(Keys.PORT))
+                .isEqualTo(1);
     }
 }

@@ -81,7 +81,7 @@ class ConfigTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "prot: 1|prot (from file|allowed are bind, port",
+                "prot: 1|prot (from file|is no key; the nearest is port.",
                 "port: many|port: 'many' (from file|use 0 to 65535",
                 "port: 65536|port: '65536' (from file|use 0 to 65535",
                 "port: [1, 2]|port (from file|is a list; one value is allowed",
@@ -90,7 +90,7 @@ class ConfigTest {
                 "delta.enabled: maybe|delta.enabled: 'maybe' (from file|use true or false",
                 "log.level: loud|log.level: 'loud' (from file|use one of error, warn, info, debug, trace",
                 "name: a b|name: 'a b' (from file|use 1 to 64 letters",
-                "lease: 5m|lease (from file|allowed are bind, port",
+                "lease: 5m|lease (from file|the keys below it are lease.longest, lease.eureka-double",
                 "just text|file|is not a YAML mapping of keys to values",
                 "port: {|file|is not YAML at line",
                 "`{port: 1, port: 2}`|file|port",

@@ -52,6 +52,17 @@ class EnvironmentVariablesTest {
                         "environment variable " + variable + " sets nothing; " + meant + " is probably meant");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_HTTP_PROXY, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
+        "ROLLCALL_HTTP_CONTEXTPATH, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
+        "ROLLCALL_HTTP_CONTEXT_PATH, ignored: http.context-path"
+    })
+    void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String variable, String warning) {
+        assertThat(read(Map.of(variable, "http://proxy:3128/?"))).isEmpty();
+        assertThat(warnings).singleElement().asString().contains(variable, warning);
+    }
+
     @Test
     void variables_of_other_programs_give_one_warning() {
         Map<String, RawValue> found = read(Map.of(

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.server.health.CheckRules;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -115,6 +117,26 @@ class SpellingsTest {
             assertThat(config.setting(key).text()).as(key.name()).isEqualTo(key.fallback());
             assertThat(config.setting(key).source()).isEqualTo("default");
         }
+    }
+
+    @Test
+    void words_count_in_any_letter_case() throws IOException {
+        Config config = fromFile(
+                """
+                log: {level: WARN, format: Json}
+                access.anonymous: ALL
+                health.checks: 'DB: TCP port=1; WEB: None'
+                health.allow: Loopback
+                """);
+        InetAddress local = InetAddress.getLoopbackAddress();
+
+        assertThat(config.get(Keys.LOG_LEVEL)).isEqualTo("warn");
+        assertThat(config.get(Keys.LOG_FORMAT)).isEqualTo("json");
+        assertThat(config.get(Keys.ACCESS_ANONYMOUS)).isEqualTo("all");
+        assertThat(config.get(Keys.HEALTH_CHECKS))
+                .usingRecursiveComparison()
+                .isEqualTo(CheckRules.parse("DB: tcp port=1; WEB: none"));
+        assertThat(config.get(Keys.HEALTH_ALLOW).refusal(local, 80, local)).isEmpty();
     }
 
     @Test

@@ -171,7 +171,7 @@ class AllowListTest {
                 "loopback,,registrar | an entry is empty",
                 "loopback, | an entry is empty",
                 "local | 'local' is not an IP address or a range",
-                "Loopback | 'Loopback' is not an IP address",
+                "loopbag | 'loopbag' is not an IP address",
                 "db.example.org | is not an IP address",
                 "db.example.org:80 | is not an IP address",
                 "http://10.0.0.1/ | is not an IP address",
