@@ -29,7 +29,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
@@ -43,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Any thread may call. Methods that block say so.
  */
 final class EngineClient {
-    /** For membership changes, which wait until a new member has caught up. */
-    private static final Duration CHANGE_LIMIT = Duration.ofSeconds(60);
+    /** How long the leader may be silent while it changes the members or hands over. */
+    private static final Duration CHANGE_LIMIT = Duration.ofSeconds(30);
 
     private final RaftServer server;
     private final MemberRpc rpc;
@@ -127,6 +126,10 @@ final class EngineClient {
         } catch (IOException noAddress) {
             return false;
         }
+    }
+
+    CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
+        return rpc.hasLost(follower, leader);
     }
 
     /** Makes this follower ask for votes now. Its leader would send the same request to hand over. */
@@ -229,7 +232,7 @@ final class EngineClient {
         }
     }
 
-    /** Asks {@code leader} to change the members. Blocks until new members have caught up, for a minute at most. */
+    /** Asks {@code leader} to change the members. Blocks until new members have caught up or make no progress. */
     RaftClientReply changeMembers(RaftPeerId leader, List<RaftPeer> from, List<RaftPeer> to) throws IOException {
         SetConfigurationRequest request = new SetConfigurationRequest(
                 id,
@@ -280,11 +283,6 @@ final class EngineClient {
                 allowed
                         ? LeaderElectionManagementRequest.newResume(id, self, group, nextCall())
                         : LeaderElectionManagementRequest.newPause(id, self, group, nextCall())));
-    }
-
-    /** Notifies the engine of a new snapshot, so that it purges the log before it. Blocks briefly. */
-    void purgeLog() throws IOException {
-        server.snapshotManagement(SnapshotManagementRequest.newCreate(id, self, group, nextCall(), 3_000, 1));
     }
 
     private static void require(RaftClientReply reply) throws IOException {

@@ -2,6 +2,7 @@ package io.rollcall.raft;
 
 import io.rollcall.raft.entry.SnapshotFile;
 import io.rollcall.raft.entry.StoreCopy;
+import io.rollcall.raft.log.DurableFile;
 import io.rollcall.raft.log.VoteFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,18 +13,34 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** Writes the directory of a group as the engine leaves it after a snapshot that covers the whole log. */
+/** Writes and prepares the directory of a group while no engine runs. */
 final class EngineFiles {
     private EngineFiles() {}
 
-    /** The file with the members of a group. */
-    static Path configuration(Path group) {
-        return group.resolve("current").resolve("raft-meta.conf");
+    /** The directory with the log, the vote and the members. */
+    static Path current(Path group) {
+        return group.resolve("current");
     }
 
-    /** Creates a group with one member, whose state is {@code state} at the position of the last log entry. */
+    /**
+     * Makes the files of a crashed engine fit for the next one. That one counts all entries that it reads as forced,
+     * although the last ones may be only in the cache of the operating system.
+     */
+    static void prepare(Path group) throws IOException {
+        ReceivedSnapshots.recover(group);
+        if (Files.isDirectory(current(group))) {
+            DurableFile.forceAll(current(group));
+        }
+    }
+
+    /** The file with the members of a group. */
+    static Path configuration(Path group) {
+        return current(group).resolve("raft-meta.conf");
+    }
+
+    /** Creates a group with one member, as the engine leaves it after a snapshot of the whole log. */
     static void write(Path group, RaftPeer member, long term, long index, StoreCopy state) throws IOException {
-        Files.createDirectories(group.resolve("current"));
+        Files.createDirectories(current(group));
         Path snapshots = Files.createDirectories(group.resolve("sm"));
         Path snapshot = snapshots.resolve("snapshot." + term + "_" + index);
         SnapshotFile.write(snapshot, state);

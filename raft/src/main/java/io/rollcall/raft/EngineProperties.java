@@ -37,9 +37,11 @@ final class EngineProperties {
         // Snapshotter takes snapshots beside the apply thread. The engine's automatic snapshots would block every
         // write while the file is written.
         Snapshot.setAutoTriggerEnabled(properties, false);
-        Snapshot.setRetentionFileNum(properties, 2);
         // The engine closes after a longer pause. A process that was suspended for a minute must continue.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(300, TimeUnit.SECONDS));
+        // How long a new member may make no progress. It covers a new connection and one repeated transfer.
+        RaftServerConfigKeys.setStagingTimeout(
+                properties, millis(settings.election().multipliedBy(6).plusSeconds(3)));
         // Proposers retry for two seconds, or for 30 while a lone node starts.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(60, TimeUnit.SECONDS));
         RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(RaftStore.TIME_LIMIT));
@@ -52,7 +54,8 @@ final class EngineProperties {
                 properties, InetAddress.getLoopbackAddress().getHostAddress());
         GrpcConfigKeys.Server.setPort(properties, 0);
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("16MB"));
-        // By default, a snapshot chunk has the maximum message size, which leaves no space for the rest of the message.
+        // By default, gRPC's snapshot chunk has the maximum message size, which leaves no space for the rest of the
+        // message.
         Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
     }
 
@@ -84,7 +87,7 @@ final class EngineProperties {
         Log.setLogMetadataEnabled(properties, false);
         // With this option, a follower that failed once to append entries appends none until it restarts. It also takes
         // a request that begins like one still being written for the same request, although it may contain more or
-        // other entries.
+        // other entries. DurableAnswers waits for such a write instead.
         Log.setAppendEntriesComposeEnabled(properties, false);
         Log.setPurgeUptoSnapshotIndex(properties, true);
         Log.setPurgePreservationLogNum(properties, settings.limits().keptLogEntries());

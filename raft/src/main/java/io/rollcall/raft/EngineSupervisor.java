@@ -166,6 +166,7 @@ final class EngineSupervisor implements AutoCloseable {
                 lock = DirectoryLock.acquire(settings.dataDir());
             }
             snapshotter.clear();
+            EngineFiles.prepare(settings.groupDirectory());
             disk.check();
             if (bootstrap.isEmpty()) {
                 mark.delete();

@@ -9,14 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -26,6 +25,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
@@ -35,8 +35,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the leader's entries, heartbeats and snapshots to one follower. The thread that appends an entry to the log also
- * sends it, while the disk writes it. This appender's own thread connects, installs snapshots, sends entries that must be
- * read from the disk, and sends heartbeats while nothing else happens.
+ * sends it, while the disk writes it. This appender's own thread connects, sends snapshots and entries that must be read
+ * from the disk, and sends heartbeats while nothing else happens.
+ *
+ * <p>After a refusal, a lost request or a snapshot, a new <i>round</i> begins at another index. It sends no entry until a
+ * heartbeat has shown that the follower has the one before. Refusals and losses of earlier rounds are ignored.
  */
 final class EntryAppender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(EntryAppender.class);
@@ -46,6 +49,9 @@ final class EntryAppender extends LogAppenderBase {
 
     /** Older entries than these may be no longer in memory. */
     private static final int RECENT = 100;
+
+    /** From a failed transfer of a snapshot to the next one. */
+    private static final long TRANSFER_PAUSE_MILLIS = 1_000;
 
     private static final long NONE = Long.MAX_VALUE;
 
@@ -61,8 +67,22 @@ final class EntryAppender extends LogAppenderBase {
     private volatile boolean isAsked;
     /** Whether any thread may send. Otherwise the own thread has something to do first. */
     private volatile boolean isFlowing;
-    /** Index from which the follower needs the entries again, or {@link #NONE}. */
-    private final AtomicLong resendFrom = new AtomicLong(NONE);
+
+    /** Guarded by the lock, like the next field. */
+    private int round;
+    /** Whether the round's first heartbeat is due at once. */
+    private boolean isProbeDue;
+    /** The last round in which the follower has accepted a request. */
+    private final AtomicInteger confirmedRound = new AtomicInteger();
+    /** What the answers have asked for since the holder of the lock last looked. */
+    private final AtomicReference<@Nullable Resend> resend = new AtomicReference<>();
+
+    /** Used by the own thread, like the next two fields. */
+    private @Nullable SnapshotTransfer transfer;
+
+    private Timestamp nextTransfer = Timestamp.currentTime();
+    /** A new member begins with the snapshot, which is mostly smaller than the log. */
+    private boolean beginsWithSnapshot;
 
     private final CommitNotices commits;
 
@@ -77,6 +97,19 @@ final class EntryAppender extends LogAppenderBase {
             throw new IllegalStateException(unknown);
         }
         this.commits = new CommitNotices(this, link);
+        this.beginsWithSnapshot = leader.isFollowerBootstrapping(follower);
+    }
+
+    /**
+     * The follower needs the entries again.
+     *
+     * @param hasForgotten whether the follower lacks entries that it had confirmed
+     */
+    private record Resend(int round, long from, boolean hasForgotten) {
+        /** The one of the later round, or else the one that begins earlier. */
+        Resend or(@Nullable Resend other) {
+            return other == null || round > other.round || (round == other.round && from < other.from) ? this : other;
+        }
     }
 
     CommitNotices commits() {
@@ -143,26 +176,54 @@ final class EntryAppender extends LogAppenderBase {
 
     @Override
     public void run() throws InterruptedException, IOException {
-        while (isRunning()) {
-            if (link.isOlder()) {
-                runOlder();
-            } else if (!link.isOpen()) {
-                CompletableFuture<?> unused = link.open().thenRun(work::release);
-            } else {
-                SnapshotInfo snapshot = shouldInstallSnapshot();
-                isFlowing = snapshot == null;
-                if (snapshot == null) {
-                    sending.lock();
-                    send(true);
-                    sendAsked();
-                } else {
-                    install(snapshot);
+        long progress = link.progress();
+        try {
+            while (isRunning()) {
+                if (link.progress() != progress) {
+                    progress = link.progress();
+                    getFollower().updateLastRpcResponseTime();
+                }
+                step();
+                getLeaderState().checkHealth(getFollower());
+                if (isJoining()) {
+                    // Makes the engine check the new member's progress. By itself it does so only while nobody writes.
+                    getLeaderState().onFollowerSuccessAppendEntries(getFollower());
+                }
+                if (isRunning() && work.tryAcquire(pauseMillis(), TimeUnit.MILLISECONDS)) {
+                    work.drainPermits();
                 }
             }
-            getLeaderState().checkHealth(getFollower());
-            if (isRunning() && work.tryAcquire(Math.max(1, getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS)) {
-                work.drainPermits();
+        } finally {
+            endTransfer();
+        }
+    }
+
+    /** Until the next heartbeat. Without a connection, that one stays due. */
+    private long pauseMillis() {
+        return Math.max(link.isOpen() ? 1 : 10, getHeartbeatWaitTimeMs());
+    }
+
+    /** Whether the follower is being added to the group, and has no vote yet. */
+    private boolean isJoining() {
+        return getLeaderState().isFollowerBootstrapping(getFollower());
+    }
+
+    private void step() throws IOException {
+        if (link.isOlder()) {
+            endTransfer();
+            runOlder();
+        } else if (!link.isOpen()) {
+            endTransfer();
+            CompletableFuture<?> unused = link.open().thenRun(work::release);
+        } else {
+            sending.lock();
+            try {
+                followAnswers();
+                isFlowing = !sendSnapshot();
+            } finally {
+                send(true);
             }
+            sendAsked();
         }
     }
 
@@ -177,7 +238,12 @@ final class EntryAppender extends LogAppenderBase {
         } finally {
             older = null;
             CompletableFuture<?> unused = other.stopAsync();
-            resendFrom.set(getFollower().getMatchIndex() + 1);
+            sending.lock();
+            try {
+                beginRound(getFollower().getMatchIndex() + 1);
+            } finally {
+                sending.unlock();
+            }
         }
     }
 
@@ -185,11 +251,8 @@ final class EntryAppender extends LogAppenderBase {
     private void send(boolean own) {
         try {
             isAsked = false;
-            long again = resendFrom.getAndSet(NONE);
-            if (again != NONE) {
-                getFollower().setNextIndex(again);
-            }
-            while (isRunning() && unansweredBytes.get() < MAX_UNANSWERED_BYTES && sendNext(own)) {
+            followAnswers();
+            while (isRunning() && sendNext(own)) {
                 // All is in the condition.
             }
         } catch (IOException | RuntimeException failed) {
@@ -201,15 +264,39 @@ final class EntryAppender extends LogAppenderBase {
         }
     }
 
+    private void followAnswers() {
+        Resend asked = resend.getAndSet(null);
+        if (asked == null || asked.round != round) {
+            return;
+        }
+        FollowerInfo follower = getFollower();
+        if (asked.hasForgotten) {
+            log.warn(
+                    "the member {} lacks entries that it had confirmed, and gets them again from {} on. Was its data"
+                            + " directory restored from a copy?",
+                    getFollowerId(),
+                    asked.from);
+            // The only method of the engine that lowers the match index.
+            follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
+        }
+        beginRound(Math.max(asked.from, follower.getMatchIndex() + 1));
+    }
+
+    private void beginRound(long from) {
+        long next = Math.min(from, getRaftLog().getNextIndex());
+        // A refused heartbeat is not repeated at once, or a follower that always refuses would cause a busy loop.
+        isProbeDue = confirmedRound.get() == round || next != getFollower().getNextIndex();
+        getFollower().setNextIndex(next);
+        round++;
+    }
+
     /** Returns whether more may have to be sent. */
     private boolean sendNext(boolean own) throws IOException {
-        FollowerInfo follower = getFollower();
-        long next = follower.getNextIndex();
-        if (getHeartbeatWaitTimeMs() <= 0) {
+        long next = getFollower().getNextIndex();
+        if (isProbeDue || getHeartbeatWaitTimeMs() <= 0) {
+            isProbeDue = false;
             resetHeartbeatTrigger();
-            // An entry that the follower certainly has lets it commit up to there.
-            TermIndex known = getRaftLog().getTermIndex(follower.getMatchIndex());
-            send(List.of(), known == null ? getPrevious(next) : known);
+            send(List.of(), getPrevious(next));
             return true;
         }
         // A follower that waits for a single write applies it while the leader does. With more writes, the news of the
@@ -218,18 +305,25 @@ final class EntryAppender extends LogAppenderBase {
             commits.tellAll();
         }
         long end = getRaftLog().getNextIndex();
-        if (next >= end) {
+        if (next >= end
+                || !isFlowing
+                || confirmedRound.get() != round
+                || unansweredBytes.get() >= MAX_UNANSWERED_BYTES) {
             return false;
         }
         TermIndex previous = getPrevious(next);
-        boolean needsSnapshot =
-                previous == null && next > RaftLog.LEAST_VALID_LOG_INDEX && next != follower.getSnapshotIndex() + 1;
-        if (needsSnapshot || (!own && end - next > RECENT)) {
+        if (isPurged(next, previous) || (!own && end - next > RECENT)) {
             work.release();
             return false;
         }
         send(entries(next, end), previous);
         return true;
+    }
+
+    /** Whether only a snapshot can bring the follower to the entry {@code next}. */
+    private boolean isPurged(long next, @Nullable TermIndex previous) {
+        return previous == null
+                && (next > RaftLog.LEAST_VALID_LOG_INDEX || getRaftLog().getTermIndex(next) == null);
     }
 
     private List<LogEntryProto> entries(long from, long to) throws IOException {
@@ -247,7 +341,12 @@ final class EntryAppender extends LogAppenderBase {
     }
 
     AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
-        return getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, calls.getAndIncrement());
+        AppendEntriesRequestProto request = getLeaderState()
+                .newAppendEntriesRequestProto(getFollower(), entries, previous, calls.getAndIncrement());
+        // The engine would let the follower commit its first entry without comparing the term.
+        return previous == null && entries.isEmpty()
+                ? request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build()
+                : request;
     }
 
     private void send(List<LogEntryProto> entries, @Nullable TermIndex previous) {
@@ -258,17 +357,29 @@ final class EntryAppender extends LogAppenderBase {
         if (!entries.isEmpty()) {
             first = entries.get(0).getIndex();
             Timeline.add(first, "sent to " + getFollowerId());
-            getFollower().increaseNextIndex(first + entries.size());
+            getFollower().updateNextIndex(first + entries.size());
         }
         commits.sent(request);
-        Sent sent = new Sent(first, bytes.length, Timestamp.currentTime());
+        long before = previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex();
+        boolean isAtEnd = before + entries.size() + 1 >= getRaftLog().getNextIndex();
+        Sent sent = new Sent(
+                round, getFollower().getMatchIndex(), before, first, isAtEnd, bytes.length, Timestamp.currentTime());
         unansweredBytes.addAndGet(sent.bytes);
         CompletableFuture<?> unused = link.request(MemberCall.APPEND.kind(), bytes)
                 .whenComplete((answer, failure) -> receive(sent, answer, failure));
     }
 
-    /** @param first index of the first entry; {@link #NONE} for a heartbeat */
-    private record Sent(long first, int bytes, Timestamp at) {}
+    /**
+     * @param matched what the follower had confirmed by then
+     * @param previous index of the entry that the follower must have; -1 if there is none
+     * @param first index of the first entry; {@link #NONE} for a heartbeat
+     * @param isAtEnd whether the log had no further entry
+     */
+    private record Sent(int round, long matched, long previous, long first, boolean isAtEnd, int bytes, Timestamp at) {}
+
+    private void ask(Resend again) {
+        resend.updateAndGet(again::or);
+    }
 
     private void receive(Sent sent, byte @Nullable [] answer, @Nullable Throwable failure) {
         unansweredBytes.addAndGet(-sent.bytes);
@@ -276,7 +387,9 @@ final class EntryAppender extends LogAppenderBase {
             if (answer == null) {
                 // The own thread goes on when the next heartbeat is due.
                 isFlowing = false;
-                resendFrom.accumulateAndGet(sent.first, Math::min);
+                if (sent.first != NONE) {
+                    ask(new Resend(sent.round, sent.first, false));
+                }
                 log.debug("no answer from {}", getFollowerId(), failure);
                 return;
             }
@@ -289,29 +402,56 @@ final class EntryAppender extends LogAppenderBase {
     private void receive(Sent sent, AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
         Timeline.add(sent.first, "confirmed by " + getFollowerId());
-        follower.updateLastRpcResponseTime();
+        // The engine gives a new member up if this time stands still, so only its progress counts.
+        if (!isJoining()) {
+            follower.updateLastRpcResponseTime();
+        }
         follower.updateLastRespondedAppendEntriesSendTime(sent.at);
-        if (reply.getResult() == AppendResult.NOT_LEADER) {
-            if (onFollowerTerm(reply.getTerm())) {
-                return;
-            }
-        } else {
-            getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
-            // A follower has committed only entries that this leader has too.
-            long matched =
-                    reply.getResult() == AppendResult.SUCCESS ? reply.getMatchIndex() : reply.getFollowerCommit();
-            if (follower.updateMatchIndex(matched)) {
-                follower.updateNextIndex(matched + 1);
-                getLeaderState().onFollowerSuccessAppendEntries(follower);
-                commits.tellAwaited();
-            }
-            if (reply.getResult() == AppendResult.INCONSISTENCY) {
-                long first = sent.first == NONE ? RaftLog.INVALID_LOG_INDEX : sent.first;
-                resendFrom.set(getNextIndexForInconsistency(first, reply.getNextIndex()));
-            }
+        if (reply.getResult() == AppendResult.SUCCESS) {
+            accepted(sent, reply);
+        } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
+            // The follower cannot compare entries before its commit index, because it may have purged them.
+            long from = Math.max(reply.getNextIndex(), reply.getFollowerCommit() + 1);
+            ask(new Resend(sent.round, from, from <= sent.matched));
+            work.release();
+        } else if (onFollowerTerm(reply.getTerm())) {
+            return;
         }
         getLeaderState().onAppendEntriesReply(this, reply);
         notifyLogAppender();
+    }
+
+    private void accepted(Sent sent, AppendEntriesReplyProto reply) {
+        FollowerInfo follower = getFollower();
+        confirmedRound.accumulateAndGet(sent.round, Math::max);
+        // A heartbeat shows that the logs are equal up to its previous entry, but not that the follower has forced
+        // them.
+        // Its committed entries are on the disks of a majority anyway.
+        long committed = Math.min(Math.max(sent.previous, reply.getMatchIndex()), reply.getFollowerCommit());
+        getLeaderState().onFollowerCommitIndex(follower, committed);
+        boolean hasMore = follower.updateMatchIndex(Math.max(reply.getMatchIndex(), committed));
+        if (isJoining()) {
+            staged(sent, hasMore);
+        }
+        if (hasMore) {
+            getLeaderState().onFollowerSuccessAppendEntries(follower);
+            commits.tellAwaited();
+        }
+    }
+
+    /**
+     * Lets the engine give a new member its vote once that one keeps up. The engine alone would do so with 1,000 entries
+     * to go, and writes that need this vote would wait for them.
+     */
+    private void staged(Sent sent, boolean hasMore) {
+        FollowerInfo follower = getFollower();
+        boolean isLevel = sent.isAtEnd && follower.getMatchIndex() >= sent.previous;
+        if (hasMore || isLevel) {
+            follower.updateLastRpcResponseTime();
+        }
+        if (isLevel && sent.at.elapsedTimeMs() <= getServer().properties().maxRpcTimeoutMs()) {
+            follower.setAttemptedToInstallSnapshot();
+        }
     }
 
     /** Tells the follower what is committed, unless it knows. */
@@ -323,37 +463,45 @@ final class EntryAppender extends LogAppenderBase {
         }
     }
 
-    private void install(SnapshotInfo snapshot) {
-        FollowerInfo follower = getFollower();
+    /** Goes on with the snapshot, and returns whether the follower still needs one. Only the own thread calls. */
+    private boolean sendSnapshot() {
         try {
-            for (InstallSnapshotRequestProto part :
-                    newInstallSnapshotRequests(getServer().getId() + "-" + calls.incrementAndGet(), snapshot)) {
-                follower.updateLastRpcSendTime(false);
-                InstallSnapshotReplyProto reply = rpc.installSnapshot(part);
-                follower.updateLastRpcResponseTime();
-                if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
-                    onFollowerTerm(reply.getTerm());
-                    return;
+            SnapshotTransfer running = transfer;
+            if (running == null) {
+                SnapshotInfo snapshot = getServer().getStateMachine().getLatestSnapshot();
+                long next = getFollower().getNextIndex();
+                if (snapshot == null || !(beginsWithSnapshot || isPurged(next, getPrevious(next)))) {
+                    beginsWithSnapshot = false;
+                    return false;
                 }
-                if (!reply.getServerReply().getSuccess()) {
-                    throw new IOException("it answered " + reply.getResult());
+                if (nextTransfer.elapsedTimeMs() < 0) {
+                    return true;
                 }
+                running = new SnapshotTransfer(this, link, snapshot, work::release);
+                transfer = running;
             }
-            sending.lock();
-            try {
-                follower.setSnapshotIndex(snapshot.getTermIndex().getIndex());
-                follower.setAttemptedToInstallSnapshot();
-            } finally {
-                sending.unlock();
+            if (!running.advance()) {
+                return true;
             }
+            beginsWithSnapshot = false;
+            beginRound(running.index() + 1);
+            // A newer snapshot may have purged the next entries meanwhile.
             work.release();
         } catch (IOException | RuntimeException failed) {
-            // The engine reports a snapshot file that is gone, because a newer one has replaced it, as a runtime
-            // exception.
-            log.warn(
-                    "the member {} did not take a snapshot of the persistent entries, and gets it again: {}",
-                    getFollowerId(),
-                    failed.getMessage());
+            nextTransfer = Timestamp.currentTime().addTimeMs(TRANSFER_PAUSE_MILLIS);
+            if (isRunning()) {
+                log.warn(
+                        "the member {} did not take a snapshot of the persistent entries, and gets it again: {}",
+                        getFollowerId(),
+                        failed.getMessage());
+            }
         }
+        endTransfer();
+        return true;
+    }
+
+    private void endTransfer() {
+        IOUtils.cleanup(log, transfer);
+        transfer = null;
     }
 }

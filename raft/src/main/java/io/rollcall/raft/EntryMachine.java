@@ -129,12 +129,6 @@ final class EntryMachine extends BaseStateMachine {
         return storage;
     }
 
-    /** The engine calls this method to learn up to which index it may purge the log. */
-    @Override
-    public long takeSnapshot() {
-        return snapshotIndex();
-    }
-
     /** Index of the last snapshot that {@link Snapshotter} has completed; -1 if there is none. */
     long snapshotIndex() {
         SingleFileSnapshotInfo latest = storage.getLatestSnapshot();

@@ -86,6 +86,7 @@ public final class GroupRecovery implements AutoCloseable {
         if (Files.notExists(file)) {
             // The node was started meanwhile, and waits for the other members.
             Files.copy(old.resolve(MemberFile.NAME), file, StandardCopyOption.COPY_ATTRIBUTES);
+            DurableFile.force(file);
         }
         if (!MemberFile.readOwner(file).cluster().equals(cluster)
                 || Files.exists(RaftSettings.groupDirectory(directory, cluster))) {
@@ -93,10 +94,10 @@ public final class GroupRecovery implements AutoCloseable {
         }
         Path engine = directory.resolve(RaftSettings.ENGINE_DIRECTORY);
         if (Files.exists(engine)) {
-            Files.move(engine, unfinished.resolve("undone"));
+            move(engine, unfinished.resolve("undone"));
         }
         Files.deleteIfExists(directory.resolve(InvitedMembers.NAME));
-        Files.move(oldEngine, engine);
+        move(oldEngine, engine);
         deleteAll(old);
     }
 
@@ -135,22 +136,33 @@ public final class GroupRecovery implements AutoCloseable {
         Files.createDirectory(old);
         Files.copy(file, old.resolve(MemberFile.NAME));
         giveTo(owner, old);
+        // Each step is on the disk before the next one, so a power failure is no worse than an interruption.
+        DurableFile.forceAll(made);
+        DurableFile.forceAll(old);
+        DurableFile.force(directory);
         DurableFile.write(made.resolve(OLD_FILES), directory.relativize(old).toString());
         if (!invited.isEmpty()) {
             giveTo(owner, InvitedMembers.write(directory, invited));
         }
         Path engine = directory.resolve(RaftSettings.ENGINE_DIRECTORY);
-        Files.move(engine, old.resolve(RaftSettings.ENGINE_DIRECTORY));
-        Files.move(made.resolve(RaftSettings.ENGINE_DIRECTORY), engine);
+        move(engine, old.resolve(RaftSettings.ENGINE_DIRECTORY));
+        move(made.resolve(RaftSettings.ENGINE_DIRECTORY), engine);
         MemberFile.write(file, new Owner(member().id(), cluster, Bootstrap.JOINED));
         giveTo(owner, file);
         giveTo(owner, directory.resolve(DirectoryLock.NAME));
         // Moved last: without this file, a member whose log is missing would begin an empty one.
         Path mark = directory.resolve(AppliedMark.NAME);
         if (Files.exists(mark)) {
-            Files.move(mark, old.resolve(AppliedMark.NAME));
+            move(mark, old.resolve(AppliedMark.NAME));
         }
         deleteAll(made);
+    }
+
+    /** Never replaces {@code to}. Forces both directories. */
+    private static void move(Path from, Path to) throws IOException {
+        Files.move(from, to);
+        DurableFile.force(to.resolveSibling("."));
+        DurableFile.force(from.resolveSibling("."));
     }
 
     private RaftPeer self() {

@@ -37,11 +37,10 @@ final class GrpcMembers implements AutoCloseable {
     }
 
     synchronized void add(Collection<RaftPeer> peers) {
-        members.addAll(peers.stream()
-                .filter(Peers::hasAddress)
-                .filter(peer ->
-                        members.stream().noneMatch(known -> known.getId().equals(peer.getId())))
-                .toList());
+        for (RaftPeer peer : peers) {
+            members.removeIf(known -> known.getId().equals(peer.getId()));
+            members.add(peer);
+        }
         if (running != null) {
             running.addRaftPeers(members);
         }

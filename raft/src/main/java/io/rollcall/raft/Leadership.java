@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.slf4j.Logger;
@@ -32,6 +35,27 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
     /** The members except the leader. */
     List<RaftPeer> followers() {
         return Peers.without(running.group().members(), leader.toString());
+    }
+
+    /**
+     * Asks the other followers. The result is true as soon as those that agree are a majority with this member, and false
+     * once all have answered otherwise. A failed request counts as a no.
+     */
+    CompletableFuture<Boolean> majority(Function<RaftPeerId, CompletableFuture<Boolean>> question) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        AtomicInteger missing = new AtomicInteger(running.group().members().size() / 2);
+        CompletableFuture<?>[] answers = Peers.without(
+                        followers(), running.client().self().toString())
+                .stream()
+                .map(voter -> question.apply(voter.getId()).thenAccept(agrees -> {
+                    if (agrees && missing.decrementAndGet() == 0) {
+                        result.complete(true);
+                    }
+                }))
+                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?> unused =
+                CompletableFuture.allOf(answers).whenComplete((all, failed) -> result.complete(false));
+        return result;
     }
 
     /** The time that this member leaves to the followers whose turn comes first. */

@@ -46,6 +46,21 @@ final class MemberAnswers {
         }
     }
 
+    /** Waits as long as the member answers other requests, each within {@code silence}. */
+    static <T> T awaitWhileAlive(MemberLink link, CompletableFuture<T> answer, Duration silence) throws IOException {
+        while (true) {
+            // Any request will do. An older member refuses this one, which is an answer too.
+            CompletableFuture<?> sign = link.request(MemberCall.LEADER_LOST.kind(), new byte[0]);
+            try {
+                return await(answer, silence);
+            } catch (TimeoutIOException late) {
+                if (!sign.isDone() || answer.isCompletedExceptionally()) {
+                    throw late;
+                }
+            }
+        }
+    }
+
     /** The reason for a failed request, with the type that callers distinguish. */
     static IOException failure(Throwable failed) {
         Throwable cause = failed;

@@ -11,7 +11,9 @@ enum MemberCall {
     GROUP_LIST(6),
     GROUP_INFO(7),
     SET_CONFIGURATION(8),
-    TRANSFER_LEADERSHIP(9);
+    TRANSFER_LEADERSHIP(9),
+    /** Asks a follower whether its connection from the leader has ended too. */
+    LEADER_LOST(10);
 
     private static final MemberCall[] ALL = values();
 

@@ -13,6 +13,8 @@ import org.apache.ratis.proto.RaftProtos.GroupInfoRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -24,8 +26,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +45,15 @@ final class MemberRequests implements LinkPort.Requests {
 
     private final RaftServer server;
     private final MemberRpc rpc;
+    private final DurableAnswers durable;
     private final Consumer<String> disconnected;
+    /** Who sent the last heartbeat or entries; null before the first one. */
+    private volatile @Nullable Sender lastSender;
 
-    MemberRequests(RaftServer server, MemberRpc rpc, Consumer<String> disconnected) {
+    private record Sender(RaftRpcRequestProto leader, long term, boolean isAdding) {}
+
+    MemberRequests(RaftServer server, MemberRpc rpc, DurableAnswers durable, Consumer<String> disconnected) {
+        this.durable = durable;
         this.server = server;
         this.rpc = rpc;
         this.disconnected = disconnected;
@@ -62,21 +72,46 @@ final class MemberRequests implements LinkPort.Requests {
         }
     }
 
+    /** Repeats the leader's heartbeat for the engine, because the real ones wait behind this request. */
+    @Override
+    public void arriving(String from, int kind) {
+        Sender last = lastSender;
+        boolean isLog = kind == MemberCall.APPEND.kind() || kind == MemberCall.INSTALL_SNAPSHOT.kind();
+        if (isLog && last != null && last.leader.getRequestorId().toStringUtf8().equals(from)) {
+            notice(AppendEntriesRequestProto.newBuilder()
+                    .setServerRequest(last.leader)
+                    .setLeaderTerm(last.term)
+                    .setInitializing(last.isAdding)
+                    .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                    .build()
+                    .toByteArray());
+        }
+    }
+
     @Override
     public void disconnected(String from) {
         disconnected.accept(from);
+        durable.disconnected(from);
     }
 
     private void answer(String from, MemberCall call, byte[] body, Answer answer) throws IOException {
         switch (call) {
             case APPEND -> append(AppendEntriesRequestProto.parseFrom(body), answer);
-            case VOTE -> send(answer, server.requestVote(RequestVoteRequestProto.parseFrom(body)));
+            case VOTE -> send(answer, durable.vote(RequestVoteRequestProto.parseFrom(body)));
             case START_ELECTION ->
                 send(answer, server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body)));
-            case INSTALL_SNAPSHOT -> send(answer, server.installSnapshot(InstallSnapshotRequestProto.parseFrom(body)));
+            case INSTALL_SNAPSHOT -> send(answer, durable.install(InstallSnapshotRequestProto.parseFrom(body)));
             case READ_INDEX -> {
                 ReadIndexRequestProto request = ReadIndexRequestProto.parseFrom(body);
                 send(answer, log(request.getServerRequest()).readIndexAsync(request), reply -> reply);
+            }
+            case LEADER_LOST -> {
+                String leader = RaftPeerIdProto.parseFrom(body).getId().toStringUtf8();
+                send(
+                        answer,
+                        RaftRpcReplyProto.newBuilder()
+                                .setSuccess(!rpc.isCalledBy(leader))
+                                .build());
             }
             case WRITE -> write(from, RaftClientRequestProto.parseFrom(body), answer);
             case GROUP_LIST ->
@@ -109,7 +144,8 @@ final class MemberRequests implements LinkPort.Requests {
     private void append(AppendEntriesRequestProto request, Answer answer) throws IOException {
         long index = request.getEntriesCount() == 0 ? -1 : request.getEntries(0).getIndex();
         Timeline.add(index, "received");
-        send(answer, log(request.getServerRequest()).appendEntriesAsync(request), reply -> {
+        lastSender = new Sender(request.getServerRequest(), request.getLeaderTerm(), request.getInitializing());
+        send(answer, durable.append(request), reply -> {
             Timeline.add(index, "on disk");
             return reply;
         });
@@ -148,7 +184,7 @@ final class MemberRequests implements LinkPort.Requests {
     void notice(byte[] body) {
         try {
             AppendEntriesRequestProto heartbeat = AppendEntriesRequestProto.parseFrom(body);
-            CompletableFuture<?> unused = log(heartbeat.getServerRequest()).appendEntriesAsync(heartbeat);
+            CompletableFuture<?> unused = durable.append(heartbeat);
         } catch (IOException | RuntimeException failed) {
             log.debug("a heartbeat was of no use; the next one follows", failed);
         }

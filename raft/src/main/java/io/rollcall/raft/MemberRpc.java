@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
@@ -55,6 +57,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final Map<RaftPeerId, EntryAppender> appenders = new ConcurrentHashMap<>();
 
     private final ExecutorService writers = LinkThreads.pool("raft-writer");
+    private final DurableAnswers durable;
     private final MemberRequests requests;
     private volatile @Nullable LinkPort port;
 
@@ -63,8 +66,9 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         this.server = server;
         this.settings = context.settings();
         this.wire = context.wire();
-        this.older = new GrpcMembers(server, context.tls());
-        this.requests = new MemberRequests(server, this, context.disconnected());
+        this.durable = new DurableAnswers(server, settings.groupDirectory());
+        this.older = new GrpcMembers(durable.asServer(), context.tls());
+        this.requests = new MemberRequests(server, this, durable, context.disconnected());
     }
 
     static MemberRpc of(RaftServer server) {
@@ -88,14 +92,19 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         return new InetSocketAddress(open == null ? 0 : open.number());
     }
 
-    /** Keeps the address that a member was added with first: the one in the settings. */
+    /** The address in the settings takes precedence. A member that they do not name is called at its newest address. */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        older.add(peers);
-        for (RaftPeer peer : peers) {
-            if (Peers.hasAddress(peer) && !peer.getId().equals(server.getId())) {
-                links.computeIfAbsent(peer.getId(), id -> link(Peers.member(peer)));
-            }
+        List<RaftPeer> configured = Peers.of(settings);
+        List<RaftPeer> others = peers.stream()
+                .filter(peer -> !peer.getId().equals(server.getId()))
+                .map(peer -> Peers.find(configured, peer.getId().toString()).orElse(peer))
+                .filter(Peers::hasAddress)
+                .toList();
+        older.add(others);
+        for (RaftPeer peer : others) {
+            Member member = Peers.member(peer);
+            links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
         }
     }
 
@@ -128,6 +137,23 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     boolean isGone(RaftPeerId member) {
         MemberLink link = links.get(member);
         return link != null && link.isGone();
+    }
+
+    /** Whether the member has a connection to this one. */
+    boolean isCalledBy(String member) {
+        LinkPort open = port;
+        return open != null && open.isCalledBy(member);
+    }
+
+    /** Asks another follower whether it has no connection from the leader. It fails for a member of an older release. */
+    CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
+        MemberLink link = links.get(follower);
+        return link == null
+                ? CompletableFuture.completedFuture(false)
+                : MemberAnswers.call(
+                        link, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), bytes -> RaftRpcReplyProto.parseFrom(
+                                        bytes)
+                                .getSuccess());
     }
 
     /** Whether there is a connection to the member, or it has answered in the way of an older release. */
@@ -178,7 +204,11 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
             return older.send();
         }
         try {
-            return MemberAnswers.await(MemberAnswers.call(link, call, request, answer), within);
+            CompletableFuture<T> reply = MemberAnswers.call(link, call, request, answer);
+            // A new member may need any time to catch up. The leader gives it up if it makes no progress.
+            return call == MemberCall.SET_CONFIGURATION
+                    ? MemberAnswers.awaitWhileAlive(link, reply, within)
+                    : MemberAnswers.await(reply, within);
         } catch (OlderMemberException found) {
             return older.send();
         }
@@ -205,6 +235,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        durable.forceVote(request);
         return askServer(
                 request.getServerRequest(),
                 MemberCall.VOTE,
@@ -225,13 +256,8 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     }
 
     @Override
-    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-        RaftPeerId to = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
-        // A part of a snapshot has to be written to the other member's disk.
-        return MemberAnswers.await(
-                MemberAnswers.call(
-                        link(to), MemberCall.INSTALL_SNAPSHOT, request, InstallSnapshotReplyProto::parseFrom),
-                Duration.ofSeconds(30));
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+        throw new UnsupportedOperationException("an EntryAppender sends the snapshots");
     }
 
     @Override

@@ -26,7 +26,7 @@ final class Reconnector implements AutoCloseable {
     private static final int CHECKS_WITHOUT_LEADER = 2;
 
     private final Map<String, Connection> connections = new LinkedHashMap<>();
-    /** Members that lack a part of this leader's log. Used only by the thread that calls {@link #check}. */
+    /** Members of an older release that lack a part of this leader's log. Used only by the thread that calls {@link #check}. */
     private final Map<RaftPeerId, Progress> progress = new HashMap<>();
 
     private int checksWithoutLeader;
@@ -61,7 +61,8 @@ final class Reconnector implements AutoCloseable {
             silent.forEach(one -> renewForLog(running, one));
         }
         Map<RaftPeerId, Long> lagging = group.lagging();
-        lagging.keySet().removeAll(silent);
+        lagging.keySet()
+                .removeIf(one -> silent.contains(one) || !running.client().isOlder(one));
         for (RaftPeerId stuck : stuck(lagging, nowNanos)) {
             renewForLog(running, stuck);
             // The member may have all entries while its answer was lost. Heartbeats do not ask for it, but the next
@@ -76,8 +77,8 @@ final class Reconnector implements AutoCloseable {
     }
 
     /**
-     * Members that answer but receive none of their missing entries. Heartbeats use separate connections, and a
-     * firewall may drop only the connection for entries.
+     * Members that answer but receive none of their missing entries. With gRPC, heartbeats use separate connections, and
+     * a firewall may drop only the connection for entries.
      */
     private List<RaftPeerId> stuck(Map<RaftPeerId, Long> lagging, long nowNanos) {
         progress.keySet().retainAll(lagging.keySet());

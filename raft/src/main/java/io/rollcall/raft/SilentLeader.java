@@ -5,8 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +59,7 @@ final class SilentLeader {
             // This process stood still, so heartbeats may wait in its connection.
             lookAfter(followed, Leadership.TURN);
         } else {
-            new PreVote(followed).ask();
+            preVote(followed);
             lookAfter(followed, patience);
         }
     }
@@ -70,34 +68,15 @@ final class SilentLeader {
         return followed.running().group().leaderSilence();
     }
 
-    /** One question to the other followers. It does not wait for members that do not answer. */
-    private final class PreVote {
-        private final Leadership silent;
-        private final long askedAt = loop.nanos();
-        /** Votes that are missing for a majority, beside this member's own. */
-        private int missing;
-
-        PreVote(Leadership silent) {
-            this.silent = silent;
-            this.missing = silent.running().group().members().size() / 2;
-        }
-
-        void ask() {
-            EngineClient client = silent.running().client();
-            for (RaftPeer follower : silent.followers()) {
-                RaftPeerId voter = follower.getId();
-                if (!client.isSelf(voter)) {
-                    CompletableFuture<?> unused = client.wouldVote(voter, silent.term())
-                            .thenAccept(agrees -> loop.execute(() -> answered(agrees)));
-                }
-            }
-        }
-
-        private void answered(boolean agrees) {
-            boolean isFresh = loop.nanos() - askedAt < patience.toNanos();
-            if (agrees && isFresh && --missing == 0 && silence(silent).compareTo(patience) >= 0) {
-                silent.challenge("does not answer");
-            }
-        }
+    private void preVote(Leadership silent) {
+        long askedAt = loop.nanos();
+        EngineClient client = silent.running().client();
+        CompletableFuture<?> unused = silent.majority(voter -> client.wouldVote(voter, silent.term()))
+                .thenAccept(agrees -> loop.execute(() -> {
+                    boolean isFresh = loop.nanos() - askedAt < patience.toNanos();
+                    if (agrees && isFresh && silence(silent).compareTo(patience) >= 0) {
+                        silent.challenge("does not answer");
+                    }
+                }));
     }
 }

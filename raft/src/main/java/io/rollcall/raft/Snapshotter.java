@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.io.MD5Hash;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
@@ -27,6 +30,13 @@ final class Snapshotter {
      * to the rest of a start.
      */
     private static final long MIN_LOG_BYTES = 16L << 20;
+
+    private static final SnapshotRetentionPolicy KEEP_TWO = new SnapshotRetentionPolicy() {
+        @Override
+        public int getNumSnapshotsRetained() {
+            return 2;
+        }
+    };
 
     private final RaftSettings settings;
     private final Path part;
@@ -72,7 +82,7 @@ final class Snapshotter {
     }
 
     /**
-     * Takes a snapshot, lets the engine purge the log before it, and returns its seq. Blocks while the file is written.
+     * Takes a snapshot, purges the log before it, and returns its seq. Blocks while the file is written.
      * Fails if the file would take the disk space that the log needs.
      */
     long take(Engine engine, StoreStatus.Disk disk, long nowNanos) throws IOException {
@@ -89,8 +99,16 @@ final class Snapshotter {
         }
         lastAtNanos = nowNanos;
         lastBytes = bytes;
-        engine.client().purgeLog();
+        purge(machine);
         return now.copy().seq();
+    }
+
+    /** The engine's own request for a snapshot purges nothing unless an entry was applied after the last snapshot. */
+    private static void purge(EntryMachine machine) throws IOException {
+        machine.getStateMachineStorage().cleanupOldSnapshots(KEEP_TWO);
+        RaftLog log =
+                machine.getServer().join().getDivision(machine.getGroupId()).getRaftLog();
+        CompletableFuture<?> unused = log.purge(machine.snapshotIndex());
     }
 
     private static void requireRoom(StoreStatus.Disk disk, long bytes) throws IOException {

@@ -65,6 +65,10 @@ final class Callers implements Closeable {
         }
     }
 
+    synchronized boolean has(String id) {
+        return members.containsKey(id);
+    }
+
     synchronized void remove(Socket caller) {
         fresh.remove(caller);
         older.remove(caller);

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 
 /**
  * Messages over one socket. One thread reads. Any thread may send: the one that holds the lock also writes the messages
@@ -39,6 +40,7 @@ final class Connection implements Closeable {
     private static final int BUFFER = 32 << 10;
 
     private final Socket socket;
+    private final Arrivals arrivals;
     private final DataInputStream in;
     private final OutputStream out;
     private final Executor writers;
@@ -65,13 +67,19 @@ final class Connection implements Closeable {
      */
     Connection(Socket stream, Socket socket, Executor writers) throws IOException {
         this.socket = socket;
-        this.in = new DataInputStream(new BufferedInputStream(stream.getInputStream(), BUFFER));
+        this.arrivals = new Arrivals(stream.getInputStream());
+        this.in = new DataInputStream(new BufferedInputStream(arrivals, BUFFER));
         this.out = stream.getOutputStream();
         this.writers = writers;
     }
 
     /** Waits for the next message. */
     Message read() throws IOException {
+        return read(kind -> {});
+    }
+
+    /** @param arriving gets the kind of the message at intervals while its body arrives slowly */
+    Message read(IntConsumer arriving) throws IOException {
         int length = in.readInt();
         if (length < 0 || length > MAX_BODY) {
             throw new IOException("a message has the impossible length " + length);
@@ -79,7 +87,9 @@ final class Connection implements Closeable {
         int kind = in.readByte();
         int id = in.readInt();
         delivered = in.readInt();
+        arrivals.reportTo(() -> arriving.accept(kind));
         byte[] body = in.readNBytes(length);
+        arrivals.reportTo(null);
         if (body.length < length) {
             throw new EOFException("the connection ended within a message");
         }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,9 @@ public final class LinkPort implements Closeable {
          * @param kind negative for a notice
          */
         void handle(String from, int kind, byte[] body, Answer answer);
+
+        /** Called at intervals while a request arrives slowly, on the thread that reads it. */
+        default void arriving(String from, int kind) {}
 
         /** Called after a connection from this member has ended, on a thread that may be blocked. */
         default void disconnected(String from) {}
@@ -98,6 +102,11 @@ public final class LinkPort implements Closeable {
         return port.getLocalPort();
     }
 
+    /** Whether another member has a connection to this port. */
+    public boolean isCalledBy(String member) {
+        return callers.has(member);
+    }
+
     private void accept() {
         while (!port.isClosed()) {
             try {
@@ -133,6 +142,7 @@ public final class LinkPort implements Closeable {
                 try {
                     answer(caller, new Connection(from, socket, serving));
                 } finally {
+                    callers.remove(socket);
                     disconnected(caller);
                 }
             }
@@ -172,29 +182,39 @@ public final class LinkPort implements Closeable {
     }
 
     private void answer(String caller, Connection connection) throws IOException {
+        // Heartbeats wait behind a long request, so both sides learn from its progress that the other one is alive.
+        IntConsumer arriving = kind -> {
+            connection.add(Message.PROGRESS);
+            connection.flush();
+            requests.arriving(caller, kind);
+        };
         while (true) {
-            Message request = connection.read();
-            requests.handle(caller, request.kind(), request.body(), new Answer() {
-                @Override
-                public void send(byte[] body, byte[]... notices) {
-                    for (byte[] notice : notices) {
-                        connection.add(Message.notice(notice));
-                    }
-                    reply(Message.ANSWER, body);
-                }
+            Message request = connection.read(arriving);
+            requests.handle(
+                    caller, request.kind(), request.body(), new Reply(connection, request.id(), request.kind() >= 0));
+        }
+    }
 
-                @Override
-                public void fail(String reason) {
-                    reply(Message.FAILURE, reason.getBytes(StandardCharsets.UTF_8));
-                }
+    /** Does not keep the body of its request, because an answer may wait long for the disk. */
+    private record Reply(Connection connection, int id, boolean isAwaited) implements Answer {
+        @Override
+        public void send(byte[] body, byte[]... notices) {
+            for (byte[] notice : notices) {
+                connection.add(Message.notice(notice));
+            }
+            reply(Message.ANSWER, body);
+        }
 
-                private void reply(int kind, byte[] body) {
-                    if (request.kind() >= 0) {
-                        connection.add(new Message(kind, request.id(), body));
-                        connection.flush();
-                    }
-                }
-            });
+        @Override
+        public void fail(String reason) {
+            reply(Message.FAILURE, reason.getBytes(StandardCharsets.UTF_8));
+        }
+
+        private void reply(int kind, byte[] body) {
+            if (isAwaited) {
+                connection.add(new Message(kind, id, body));
+                connection.flush();
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +36,14 @@ public final class MemberLink implements Closeable {
 
     private final String self;
     private final String name;
-    private final String host;
-    private final int port;
     private final Wire wire;
     private final Executor writers;
     private final Consumer<byte[]> notices;
+
+    /** Not resolved: it is looked up at each attempt, because a member may have moved. */
+    private volatile InetSocketAddress address;
+
+    private final AtomicLong progress = new AtomicLong();
 
     private @Nullable CompletableFuture<Open> opening;
     private volatile @Nullable Open open;
@@ -61,8 +65,7 @@ public final class MemberLink implements Closeable {
             String self, String name, String host, int port, Wire wire, Executor writers, Consumer<byte[]> notices) {
         this.self = self;
         this.name = name;
-        this.host = host;
-        this.port = port;
+        this.address = InetSocketAddress.createUnresolved(host, port);
         this.wire = wire;
         this.writers = writers;
         this.notices = notices;
@@ -80,7 +83,7 @@ public final class MemberLink implements Closeable {
         }
 
         CompletableFuture<byte[]> request(int kind, byte[] body) {
-            int id = ids.incrementAndGet();
+            int id = ids.updateAndGet(last -> last == -1 ? 1 : last + 1);
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
             waiting.put(id, answer);
             connection.add(new Message(kind, id, body));
@@ -96,6 +99,10 @@ public final class MemberLink implements Closeable {
         private void receive(Message message) {
             if (message.kind() == Message.NOTICE) {
                 notices.accept(message.body());
+                return;
+            }
+            if (message.id() == Message.PROGRESS.id()) {
+                progress.incrementAndGet();
                 return;
             }
             CompletableFuture<byte[]> request = waiting.remove(message.id());
@@ -140,6 +147,26 @@ public final class MemberLink implements Closeable {
         }
     }
 
+    /** A count that rises while the member receives a request that takes long to arrive. */
+    public long progress() {
+        return progress.get();
+    }
+
+    /** Ends the connection if the address is a new one. The next request goes there. */
+    public synchronized void moveTo(String host, int port) {
+        InetSocketAddress moved = InetSocketAddress.createUnresolved(host, port);
+        if (!moved.equals(address)) {
+            address = moved;
+            failure = null;
+            older = false;
+            reconnect();
+        }
+    }
+
+    private static InetSocketAddress resolved(InetSocketAddress named) {
+        return new InetSocketAddress(named.getHostString(), named.getPort());
+    }
+
     public boolean isOpen() {
         return open != null;
     }
@@ -173,7 +200,7 @@ public final class MemberLink implements Closeable {
     /** Whether the member's port refuses connections, because its process has ended. Blocks for a moment. */
     public boolean isGone() {
         try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(host, port), PROBE_MILLIS);
+            probe.connect(resolved(address), PROBE_MILLIS);
             return false;
         } catch (ConnectException refused) {
             return true;
@@ -203,9 +230,10 @@ public final class MemberLink implements Closeable {
 
     /** Connects, and then reads until the connection ends. */
     private void run(CompletableFuture<Open> opened) {
+        InetSocketAddress to = address;
         Open now;
         try {
-            now = new Open(greet());
+            now = new Open(greet(to));
         } catch (IOException | RuntimeException failed) {
             ended(failed);
             opened.completeExceptionally(failed);
@@ -214,7 +242,7 @@ public final class MemberLink implements Closeable {
         synchronized (this) {
             open = now;
             older = false;
-            if (closed) {
+            if (closed || !to.equals(address)) {
                 now.connection.close();
             }
         }
@@ -241,18 +269,16 @@ public final class MemberLink implements Closeable {
         older = why instanceof OlderMemberException;
     }
 
-    private Connection greet() throws IOException {
+    private Connection greet(InetSocketAddress to) throws IOException {
         // The socket of a channel blocks in one system call again after the time limits of the greeting. Another one
-        // would
-        // need three for each read.
+        // would need three for each read.
         Socket socket = SocketChannel.open().socket();
         try {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            // Looked up at each attempt: a member may have moved.
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
+            socket.connect(resolved(to), CONNECT_MILLIS);
             socket.setSoTimeout(GREETING_MILLIS);
-            Socket called = wire.call(socket, host, port);
+            Socket called = wire.call(socket, to.getHostString(), to.getPort());
             Greeting.call(called.getInputStream(), called.getOutputStream(), self);
             socket.setSoTimeout(0);
             return new Connection(called, socket, writers);

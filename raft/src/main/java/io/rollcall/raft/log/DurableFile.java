@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
 
 /** Replaces files atomically: after a crash, either the old or the new content is on the disk. */
 public final class DurableFile {
@@ -22,7 +23,21 @@ public final class DurableFile {
     /** Moves a file that was forced to the disk to its final name. */
     public static void move(Path part, Path file) throws IOException {
         Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        force(file.resolveSibling("."), StandardOpenOption.READ);
+        force(file.resolveSibling("."));
+    }
+
+    /** Forces the content of a file, or the names in a directory, to the disk. */
+    public static void force(Path path) throws IOException {
+        force(path, StandardOpenOption.READ);
+    }
+
+    /** Forces a directory and everything below it. */
+    public static void forceAll(Path directory) throws IOException {
+        try (Stream<Path> below = Files.walk(directory)) {
+            for (Path path : below.toList()) {
+                force(path);
+            }
+        }
     }
 
     private static void force(Path path, StandardOpenOption how) throws IOException {
