@@ -112,8 +112,17 @@ groups:
           runbook: docs/runbook.md#memory-is-high
 
       - alert: RollcallCertificateEnds
-        expr: registry_tls_certificate_expiry_seconds < 14 * 86400
+        # A short-lived certificate always ends within two weeks. The node warns only in its last quarter.
+        expr: registry_tls_certificate_expiry_seconds < 14 * 86400 and on (job, instance) registry_tls_warnings > 0
         labels: { severity: warning }
         annotations:
           summary: "The certificate of {{ $labels.instance }} ends within two weeks"
           runbook: docs/runbook.md#a-certificate-ends
+
+      - alert: RollcallAccessFileError
+        expr: registry_access_file_error == 1
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} refused its access file and uses an older version"
+          runbook: docs/runbook.md#the-access-file-has-an-error

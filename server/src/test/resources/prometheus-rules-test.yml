@@ -203,6 +203,10 @@ tests:
     input_series:
       - { series: 'registry_tls_certificate_expiry_seconds{job="rollcall", instance="a:8761", use="server"}', values: '1000000x4' }
       - { series: 'registry_tls_certificate_expiry_seconds{job="rollcall", instance="b:8761", use="server"}', values: '2000000x4' }
+      - { series: 'registry_tls_certificate_expiry_seconds{job="rollcall", instance="short-lived:8761", use="server"}', values: '400000x4' }
+      - { series: 'registry_tls_warnings{job="rollcall", instance="a:8761"}', values: '1x4' }
+      - { series: 'registry_tls_warnings{job="rollcall", instance="b:8761"}', values: '1x4' }
+      - { series: 'registry_tls_warnings{job="rollcall", instance="short-lived:8761"}', values: '0x4' }
     alert_rule_test:
       - eval_time: 1m
         alertname: RollcallCertificateEnds
@@ -211,3 +215,17 @@ tests:
             exp_annotations:
               summary: The certificate of a:8761 ends within two weeks
               runbook: docs/runbook.md#a-certificate-ends
+
+  - name: an access file with an error
+    interval: 15s
+    input_series:
+      - { series: 'registry_access_file_error{job="rollcall", instance="a:8761"}', values: '1x8' }
+      - { series: 'registry_access_file_error{job="rollcall", instance="b:8761"}', values: '1 0x7' }
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RollcallAccessFileError
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761" }
+            exp_annotations:
+              summary: a:8761 refused its access file and uses an older version
+              runbook: docs/runbook.md#the-access-file-has-an-error
