@@ -48,14 +48,13 @@ record LimitMetrics(
         }
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
                 .add(connections.counters().getOrDefault("tlsHandshakesFailed", 0L));
-        Metric fileError = page.gauge(
-                "registry_access_file_error", "1 while the access file has an error and an older version is in use");
+        page.gauge("registry_access_file_error", "1 while the access file has an error and an older version is in use")
+                .add(access != null && access.warning().isPresent() ? 1 : 0);
         Metric failures = page.counter(
                 "registry_auth_failures_total",
                 "Requests refused by the access file, or for the cluster secret of a peer",
                 "reason");
         if (access != null) {
-            fileError.add(access.warning().isPresent() ? 1 : 0);
             Map<Integer, LongAdder> refusals = access.audit().refusals();
             REASONS.forEach((status, reason) -> {
                 LongAdder count = refusals.get(status);
