@@ -8,10 +8,10 @@ import java.time.Duration;
 public record ReplicaSettings(
         @Setting(
                         key = "lease.longest",
-                        value = "10m",
+                        value = "24h",
                         min = "1s",
-                        max = "14m",
-                        meaning = "Longest lease; an instance that asks for more gets this.")
+                        max = "24h",
+                        meaning = "Longest lease; an instance that asks for more gets this, and the log says so.")
                 Duration longestLease,
         @Setting(
                         key = "lease.eureka-double",

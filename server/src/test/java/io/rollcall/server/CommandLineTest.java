@@ -43,7 +43,7 @@ class CommandLineTest {
             value = {
                 "--port many|port: 'many' (from flag --port)|0 to 65535",
                 "serve --port 70000|port: '70000' (from flag --port)|0 to 65535",
-                "config --lease.longest 20m|lease.longest: '20m' (from flag --lease.longest)|from 1s to 14m",
+                "config --lease.longest 25h|lease.longest: '25h' (from flag --lease.longest)|from 1s to 24h",
                 "demo --log.level loud|log.level: 'loud'|one of error, warn, info, debug, trace",
                 "--bind 0.0.0.0|bind: 0.0.0.0|--insecure",
                 "--bind no.such.host.invalid|bind: 'no.such.host.invalid'|an address of this machine",

@@ -19,7 +19,7 @@ final class InstanceWarnings {
     private static final int SHORT_LEASE_SECONDS = 10;
 
     /** Default of {@code lease.longest}. */
-    private static final int LONGEST_LEASE_SECONDS = 600;
+    private static final int LONGEST_LEASE_SECONDS = 86_400;
 
     /** Synchronised clocks differ by less. */
     private static final long AHEAD_MILLIS = 1_000;
@@ -88,7 +88,7 @@ final class InstanceWarnings {
             found.add("its lease is " + duration + " s: one hiccup of its client or of the network ends it");
         }
         if (duration > LONGEST_LEASE_SECONDS) {
-            found.add("its lease of " + duration + " s is longer than lease.longest is, unless changed (10m)");
+            found.add("its lease of " + duration + " s is longer than lease.longest allows (24h)");
         }
         if (duration < interval) {
             found.add("it renews each " + interval + " s and its lease is " + duration

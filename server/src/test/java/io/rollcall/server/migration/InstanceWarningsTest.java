@@ -89,7 +89,7 @@ class InstanceWarningsTest {
     void very_short_and_long_leases_and_slow_renewals_give_warnings() {
         assertThat(of(leased(3, 9))).singleElement().asString().contains("its lease is 9 s");
         assertThat(of(leased(3, 10))).isEmpty();
-        assertThat(of(leased(30, 601))).singleElement().asString().contains("lease.longest");
+        assertThat(of(leased(30, 86_401))).singleElement().asString().contains("lease.longest");
         assertThat(of(leased(30, 29))).singleElement().asString().contains("lease.eureka-double");
         assertThat(of(leased(30, 30))).isEmpty();
     }
