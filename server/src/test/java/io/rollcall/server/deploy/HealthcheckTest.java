@@ -49,6 +49,7 @@ class HealthcheckTest {
 
         assertThat(check("port: 1", Map.of("ROLLCALL_PORT", port))).isZero();
         assertThat(check("#port: 1", Map.of("SERVER_PORT", port))).isZero();
+        assertThat(check("", Map.of("server.port", port))).isZero();
     }
 
     @Test
