@@ -3,9 +3,7 @@ package io.rollcall.server.api;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import jakarta.ws.rs.core.Response;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,27 +20,26 @@ public final class JsonResponse {
         void write(T value) throws IOException;
     }
 
-    /** Creates a response with status 200 and one JSON object, whose fields {@code fields} writes. */
+    /** Creates a response with status 200 and one JSON object. {@code fields} writes its fields, twice if it is large. */
     public static Response of(Writer<JsonGenerator> fields) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(1_024);
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
-            json.writeStartObject();
-            fields.write(json);
-            json.writeEndObject();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory failed", impossible);
-        }
-        return of(bytes.toByteArray());
+        return json(DocumentResponse.of(out -> {
+            try (JsonGenerator json = JSON.createGenerator(out)) {
+                json.writeStartObject();
+                fields.write(json);
+                json.writeEndObject();
+            }
+        }));
     }
 
     /** Creates a response with status 200 and a JSON document. */
     public static Response of(byte[] document) {
-        return Response.ok()
-                .header("Content-Type", "application/json")
-                .header("Content-Length", document.length)
+        return json(Response.ok(document).header("Content-Length", document.length));
+    }
+
+    private static Response json(Response.ResponseBuilder response) {
+        return response.header("Content-Type", "application/json")
                 .header("Cache-Control", "no-store")
                 .header("X-Content-Type-Options", "nosniff")
-                .entity(document)
                 .build();
     }
 

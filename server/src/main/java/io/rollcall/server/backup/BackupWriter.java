@@ -3,10 +3,8 @@ package io.rollcall.server.backup;
 import io.rollcall.client.wire.Json;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,15 +20,11 @@ public final class BackupWriter {
         this.out = out;
     }
 
-    /** Returns the file. Keeps only its compressed bytes in memory. */
-    public static byte[] write(StoreCopy copy, Instant savedAt) {
-        ByteArrayOutputStream file = new ByteArrayOutputStream();
+    /** Writes the file, one entry at a time, and closes the stream. */
+    public static void write(StoreCopy copy, Instant savedAt, OutputStream file) throws IOException {
         try (OutputStream gzip = new GZIPOutputStream(file, 1 << 16)) {
             new BackupWriter(gzip).writeAll(copy, savedAt);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory failed", impossible);
         }
-        return file.toByteArray();
     }
 
     private void writeAll(StoreCopy copy, Instant savedAt) throws IOException {

@@ -1,7 +1,6 @@
 package io.rollcall.server.format;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
@@ -9,7 +8,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.InstanceWriter;
 import io.rollcall.client.wire.Json;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,45 +18,44 @@ import java.util.Map;
  * version and the hash code. Stateless, safe for any thread.
  */
 public final class CompactJson {
-    private static final byte[] HEAD = EurekaJson.utf8("{\"applications\":{\"application\":[");
     private static final byte[] COMMA = {','};
     private static final List<String> DATA_CENTER_FIELDS =
             List.of("instance-id", "public-ipv4", "public-hostname", "local-ipv4", "availability-zone");
 
     private CompactJson() {}
 
-    /** Returns one application as a part of {@link #applications}. */
-    public static byte[] applicationElement(Application application) {
-        return Json.write(json -> writeApplication(json, application));
+    /** The layout of a full list, a delta, or the instances of a virtual address. */
+    public static ListLayout list(String version, String hash) {
+        return layout(
+                "{\"applications\":{\"application\":[",
+                "],\"versions__delta\":\"" + version + "\",\"apps__hashcode\":\"" + hash + "\"}}");
     }
 
-    /** Returns a full list, a delta, or the instances of a virtual address. */
-    public static byte[] applications(String version, String hash, List<byte[]> applicationElements) {
-        List<byte[]> pieces = new ArrayList<>(List.of(HEAD));
-        for (byte[] element : applicationElements) {
-            if (pieces.size() > 1) {
-                pieces.add(COMMA);
+    /** The layout of a document with one application. */
+    public static ListLayout application() {
+        return layout("{\"application\":", "}");
+    }
+
+    private static ListLayout layout(String head, String tail) {
+        return new ListLayout(
+                EurekaJson.utf8(head),
+                EurekaJson::applicationHead,
+                CompactJson::instances,
+                COMMA,
+                EurekaJson.utf8("]}"),
+                EurekaJson.utf8(tail));
+    }
+
+    /** Returns the elements of an array, without its brackets. */
+    private static byte[] instances(List<RegisteredInstance> instances) {
+        byte[] array = Json.write(json -> {
+            json.writeStartArray();
+            for (RegisteredInstance registered : instances) {
+                writeInstance(json, registered);
             }
-            pieces.add(element);
-        }
-        pieces.add(EurekaJson.utf8("],\"versions__delta\":\"" + version + "\",\"apps__hashcode\":\"" + hash + "\"}}"));
-        return Pieces.join(pieces);
-    }
-
-    public static byte[] application(Application application) {
-        byte[] head = EurekaJson.utf8("{\"application\":");
-        return Pieces.join(List.of(head, applicationElement(application), EurekaJson.utf8("}")));
-    }
-
-    private static void writeApplication(JsonGenerator json, Application application) throws IOException {
-        json.writeStartObject();
-        json.writeStringField("name", application.name());
-        json.writeArrayFieldStart("instance");
-        for (RegisteredInstance registered : application.instances()) {
-            writeInstance(json, registered);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+            json.writeEndArray();
+        });
+        return Arrays.copyOfRange(array, 1, array.length - 1);
     }
 
     private static void writeInstance(JsonGenerator json, RegisteredInstance registered) throws IOException {

@@ -1,10 +1,9 @@
 package io.rollcall.server.format;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
@@ -65,20 +64,32 @@ public record Deflated(byte[] bytes, int plainLength, int crc, int crcShift) {
 
     /**
      * Joins parts into one gzip member. It never writes several members, because some widely used clients stop after the
-     * first.
+     * first. For one thread.
      */
-    public static byte[] gzip(List<Deflated> parts) {
-        List<byte[]> pieces = new ArrayList<>(List.of(GZIP_HEADER));
-        int plainLength = 0;
-        int crc = 0;
-        for (Deflated part : parts) {
-            pieces.add(part.bytes);
+    public static final class GzipMember {
+        private final Pieces.Sink out;
+        private int plainLength;
+        private int crc;
+
+        private GzipMember(Pieces.Sink out) {
+            this.out = out;
+        }
+
+        public static GzipMember start(Pieces.Sink out) throws IOException {
+            out.add(GZIP_HEADER);
+            return new GzipMember(out);
+        }
+
+        public void add(Deflated part) throws IOException {
+            out.add(part.bytes);
             plainLength += part.plainLength;
             crc = Crc32Sum.combine(crc, part.crc, part.crcShift);
         }
-        pieces.add(END);
-        ByteBuffer trailer = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
-        pieces.add(trailer.putInt(crc).putInt(plainLength).array());
-        return Pieces.join(pieces);
+
+        public void end() throws IOException {
+            out.add(END);
+            ByteBuffer trailer = ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN);
+            out.add(trailer.putInt(crc).putInt(plainLength).array());
+        }
     }
 }

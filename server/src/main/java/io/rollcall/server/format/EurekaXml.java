@@ -1,10 +1,8 @@
 package io.rollcall.server.format;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.InstanceDraft;
-import java.util.ArrayList;
 import java.util.List;
 import javax.xml.stream.XMLStreamException;
 
@@ -14,6 +12,8 @@ import javax.xml.stream.XMLStreamException;
  * <p>The compact format is on one line, has fewer fields for each instance, and counts the instances at the end.
  */
 public final class EurekaXml {
+    private static final byte[] NOTHING = {};
+
     private EurekaXml() {}
 
     /**
@@ -30,25 +30,38 @@ public final class EurekaXml {
         return draft.registration(nowMillis);
     }
 
-    /** Returns one application as a part of {@link #applications}. It starts with its line break. */
-    public static byte[] applicationElement(Application application, boolean compact) {
-        return write(compact, 1, xml -> writeApplication(xml, application, compact));
-    }
-
-    public static byte[] applications(String version, String hash, List<byte[]> applicationElements, boolean compact) {
+    /** The layout of a full list, a delta, or the instances of a virtual address. */
+    public static ListLayout list(String version, String hash, boolean compact) {
         byte[] counts = write(compact, 1, xml -> {
             xml.leaf("versions__delta", version);
             xml.leaf("apps__hashcode", hash);
         });
-        List<byte[]> pieces = new ArrayList<>(applicationElements);
-        pieces.add(compact ? pieces.size() : 0, counts);
-        pieces.add(0, EurekaJson.utf8("<applications>"));
-        pieces.add(EurekaJson.utf8(compact ? "</applications>" : "\n</applications>"));
-        return Pieces.join(pieces);
+        byte[] start = EurekaJson.utf8("<applications>");
+        byte[] end = EurekaJson.utf8(line(compact, 0) + "</applications>");
+        return compact
+                ? layout(start, 1, true, Pieces.join(List.of(counts, end)))
+                : layout(Pieces.join(List.of(start, counts)), 1, false, end);
     }
 
-    public static byte[] application(Application application, boolean compact) {
-        return write(compact, 0, xml -> writeApplication(xml, application, compact));
+    /** The layout of a document with one application. */
+    public static ListLayout application(boolean compact) {
+        return layout(NOTHING, 0, compact, NOTHING);
+    }
+
+    /** @param depth number of elements around an application */
+    private static ListLayout layout(byte[] head, int depth, boolean compact, byte[] tail) {
+        byte[] start = EurekaJson.utf8((depth == 0 ? "" : line(compact, depth)) + "<application>");
+        return new ListLayout(
+                head,
+                name -> Pieces.join(List.of(start, write(compact, depth + 1, xml -> xml.leaf("name", name)))),
+                instances -> write(compact, depth + 1, xml -> writeInstances(xml, instances, compact)),
+                NOTHING,
+                EurekaJson.utf8(line(compact, depth) + "</application>"),
+                tail);
+    }
+
+    private static String line(boolean compact, int depth) {
+        return compact ? "" : "\n" + "  ".repeat(depth);
     }
 
     /** Returns the answer for one instance. It always has all fields and the true status. */
@@ -56,18 +69,15 @@ public final class EurekaXml {
         return write(false, 0, xml -> XmlInstanceWriter.full(xml, "instance", registered));
     }
 
-    private static void writeApplication(XmlOut xml, Application application, boolean compact)
+    private static void writeInstances(XmlOut xml, List<RegisteredInstance> instances, boolean compact)
             throws XMLStreamException {
-        xml.start("application");
-        xml.leaf("name", application.name());
-        for (RegisteredInstance registered : application.instances()) {
+        for (RegisteredInstance registered : instances) {
             if (compact) {
                 XmlInstanceWriter.compact(xml, registered);
             } else {
                 XmlInstanceWriter.full(xml, "instance", registered);
             }
         }
-        xml.end();
     }
 
     @FunctionalInterface

@@ -27,7 +27,7 @@ public final class GzipRecompressor {
     /**
      * Needs as much memory as the member while it runs.
      *
-     * @param member a result of {@link Deflated#gzip}
+     * @param member a result of {@link Deflated.GzipMember}
      * @param goOn called at least once for each 64 KiB of text; false stops the compression
      * @return null if stopped, or if the result would not be smaller
      */

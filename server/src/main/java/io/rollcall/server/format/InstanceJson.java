@@ -13,8 +13,6 @@ import java.util.function.ToLongFunction;
  * @param times time of a lease's last renewal in milliseconds since the epoch
  */
 public record InstanceJson(ToLongFunction<Lease> times) {
-    public static final int TYPICAL_BYTES = 1_300;
-
     /** Appends the complete object. The fields that a renewal changes come first, so that the rest stays the same. */
     public void write(JsonBytes json, LiveInstance shown) {
         Lease lease = shown.lease();

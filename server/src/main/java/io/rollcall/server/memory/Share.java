@@ -27,7 +27,7 @@ public enum Share {
 
     HISTORY("the history of instances", 2, 2),
 
-    CACHED_ANSWERS("cached answers", 3, 100);
+    CACHED_ANSWERS("cached answers", 6, 100);
 
     final String description;
     final int guaranteedPercent;

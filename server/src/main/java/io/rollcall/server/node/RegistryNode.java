@@ -210,6 +210,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             }
             if (++ticks % TICKS_A_SECOND == 0) {
                 core.publisher().expireChanges();
+                core.reader().trim();
             }
         } finally {
             clock.after(TICK, this::tick);

@@ -1,9 +1,7 @@
 package io.rollcall.server.view;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 
@@ -22,16 +20,6 @@ public interface Answer {
 
         static Whole of(byte[] bytes) {
             return new Whole(ByteBuffer.wrap(bytes));
-        }
-
-        static Whole of(Answer answer) {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream(8_192);
-            try {
-                answer.writeTo(bytes);
-            } catch (IOException impossible) {
-                throw new UncheckedIOException("writing to memory failed", impossible);
-            }
-            return of(bytes.toByteArray());
         }
 
         public int length() {

@@ -2,20 +2,20 @@ package io.rollcall.server.view;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.format.CompactJson;
 import io.rollcall.server.format.EurekaXml;
 import io.rollcall.server.format.InstanceJson;
+import io.rollcall.server.format.ListLayout;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.zip.GZIPOutputStream;
+import java.util.function.Function;
 
 /**
  * Renders answers from a view. {@link FullJson} writes the most common format; compact JSON and XML are rendered and
- * cached for each application. Thread-safe.
+ * cached for each block. Thread-safe.
  */
 final class AnswerRenderer {
     /** Java clients that read -1 would fetch the full list without end. */
@@ -25,52 +25,81 @@ final class AnswerRenderer {
     private static final int MOST_KEPT_PLAIN = 1_000;
 
     private final InstanceJson instances;
+    private final CompressedBlocks compressed;
     private final FullJson fullJson;
 
-    private final Cache<List<Block>, byte[]> xml = perApplication();
-    private final Cache<List<Block>, byte[]> compactXml = perApplication();
-    private final Cache<List<Block>, byte[]> compactJson = perApplication();
+    private final Cache<Block, byte[]> xml = perBlock();
+    private final Cache<Block, byte[]> compactXml = perBlock();
+    private final Cache<Block, byte[]> compactJson = perBlock();
 
     /** The content of a list, in any format. */
     private record Listing(String version, StatusCounts counts, Collection<List<Block>> applications) {}
 
-    AnswerRenderer(InstanceJson instances) {
+    /** @param isWorthKeeping false if the answer is better streamed than rendered into memory */
+    record Plan(Content content, boolean isWorthKeeping) {}
+
+    /** @param capacity see {@link #trim} */
+    AnswerRenderer(InstanceJson instances, long capacity) {
         this.instances = instances;
-        this.fullJson = new FullJson(instances);
+        this.compressed = new CompressedBlocks(capacity / 2);
+        this.fullJson = new FullJson(instances, compressed);
+        trim(RegistryView.EMPTY, capacity);
     }
 
-    private static Cache<List<Block>, byte[]> perApplication() {
+    private static Cache<Block, byte[]> perBlock() {
         return Caffeine.newBuilder()
                 .weakKeys()
-                .maximumWeight(64L << 20)
-                .weigher((List<Block> application, byte[] bytes) -> bytes.length)
+                .maximumWeight(0)
+                .weigher((Block block, byte[] bytes) -> CompressedBlocks.OVERHEAD_BYTES + bytes.length)
                 .build();
     }
 
-    Answer render(Query query, Rendering rendering, RegistryView view) {
-        boolean isFullJson = rendering.format() == Rendering.Format.JSON && !rendering.compact();
+    /**
+     * Limits the compressed blocks to half of {@code capacity} bytes, and the blocks in other formats to a quarter.
+     * Returns what all of them take.
+     */
+    long trim(RegistryView view, long capacity) {
+        compressed.trim(view, capacity / 2);
+        long used = 0;
+        for (Cache<Block, byte[]> cache : List.of(compactJson, xml, compactXml)) {
+            var eviction = cache.policy().eviction().orElseThrow();
+            eviction.setMaximum(Math.max(0, capacity / 4 - used));
+            used += eviction.weightedSize().orElseThrow();
+        }
+        return used + compressed.bytes();
+    }
+
+    Plan plan(Query query, Rendering rendering, RegistryView view) {
+        boolean isXml = rendering.format() == Rendering.Format.XML;
+        boolean isFullJson = !isXml && !rendering.compact();
         if (query instanceof Query.OneApplication one) {
             List<Block> blocks =
                     Objects.requireNonNull(view.applications().get(one.name())).blocks();
-            return isFullJson
-                    ? fullJson.application(blocks, rendering.gzip())
-                    : whole(application(decode(blocks), rendering), rendering);
+            if (isFullJson) {
+                return new Plan(fullJson.application(blocks, rendering.gzip()), true);
+            }
+            ListLayout layout = isXml ? EurekaXml.application(rendering.compact()) : CompactJson.application();
+            return new Plan(content(layout, List.of(blocks), rendering, false), true);
         }
         Listing listing = listing(query, view);
         String hash = listing.counts.appsHashCode();
         if (isFullJson) {
-            int mostKept = query instanceof Query.VirtualAddress ? Integer.MAX_VALUE : MOST_KEPT_PLAIN;
-            return fullJson.list(listing.version, hash, listing.applications, rendering.gzip(), mostKept);
+            boolean isWorthKeeping =
+                    rendering.gzip() || query instanceof Query.VirtualAddress || size(listing) <= MOST_KEPT_PLAIN;
+            return new Plan(
+                    fullJson.list(listing.version, hash, listing.applications, rendering.gzip()), isWorthKeeping);
         }
-        boolean isCached = query instanceof Query.All;
-        List<byte[]> elements = listing.applications.stream()
-                .map(blocks -> isCached ? cachedElement(blocks, rendering) : element(blocks, rendering))
-                .toList();
-        return whole(
-                rendering.format() == Rendering.Format.XML
-                        ? EurekaXml.applications(listing.version, hash, elements, rendering.compact())
-                        : CompactJson.applications(listing.version, hash, elements),
-                rendering);
+        ListLayout layout = isXml
+                ? EurekaXml.list(listing.version, hash, rendering.compact())
+                : CompactJson.list(listing.version, hash);
+        return new Plan(content(layout, listing.applications, rendering, query instanceof Query.All), true);
+    }
+
+    private static int size(Listing listing) {
+        return listing.applications.stream()
+                .flatMap(List::stream)
+                .mapToInt(Block::size)
+                .sum();
     }
 
     private static Listing listing(Query query, RegistryView view) {
@@ -99,40 +128,14 @@ final class AnswerRenderer {
                                 .toList());
     }
 
-    private byte[] cachedElement(List<Block> blocks, Rendering rendering) {
-        Cache<List<Block>, byte[]> cache =
+    private Content content(
+            ListLayout layout, Collection<List<Block>> applications, Rendering rendering, boolean keepsBlocks) {
+        Function<Block, byte[]> render = block -> layout.instances()
+                .apply(block.instances().stream().map(instances::decode).toList());
+        Cache<Block, byte[]> cache =
                 rendering.format() == Rendering.Format.JSON ? compactJson : rendering.compact() ? compactXml : xml;
-        return cache.get(blocks, missing -> element(missing, rendering));
-    }
-
-    private byte[] element(List<Block> blocks, Rendering rendering) {
-        return rendering.format() == Rendering.Format.XML
-                ? EurekaXml.applicationElement(decode(blocks), rendering.compact())
-                : CompactJson.applicationElement(decode(blocks));
-    }
-
-    private static byte[] application(Application application, Rendering rendering) {
-        return rendering.format() == Rendering.Format.XML
-                ? EurekaXml.application(application, rendering.compact())
-                : CompactJson.application(application);
-    }
-
-    private Application decode(List<Block> blocks) {
-        return new Application(
-                blocks.get(0).application(),
-                blocks.stream()
-                        .flatMap(block -> block.instances().stream())
-                        .map(instances::decode)
-                        .toList());
-    }
-
-    private static Answer whole(byte[] plain, Rendering rendering) {
-        return rendering.gzip()
-                ? Answer.Whole.of(out -> {
-                    try (GZIPOutputStream gzip = new GZIPOutputStream(out, 8_192)) {
-                        gzip.write(plain);
-                    }
-                })
-                : Answer.Whole.of(plain);
+        Content plain = out -> layout.write(
+                out, applications, Block::application, keepsBlocks ? block -> cache.get(block, render) : render);
+        return rendering.gzip() ? plain.gzipped() : plain;
     }
 }

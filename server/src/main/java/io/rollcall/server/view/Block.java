@@ -6,6 +6,7 @@ import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.format.Deflated;
 import io.rollcall.server.format.InstanceJson;
 import io.rollcall.server.format.JsonBytes;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -16,18 +17,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Up to {@value #CAPACITY} instances of one application, sorted by id. A block is the unit of compression: a change
- * among ten thousand instances compresses only one block again. Immutable; compressed forms are created on first use
- * and kept.
+ * among ten thousand instances compresses only one block again. Immutable; compressed forms are created on first use,
+ * and kept as far as {@link CompressedBlocks} allows.
  */
 final class Block {
     /** Maximum number of instances. Compressing 64 takes about a millisecond. */
     static final int CAPACITY = 64;
+
+    /** Maximum size of the statements, unless there is only one. A block is rendered in memory. */
+    static final int MAX_BYTES = 256 << 10;
+
+    /** The fields that the registry adds to a statement. */
+    private static final int ADDED_BYTES = 400;
 
     /** The JSON after the last instance of an application. */
     static final byte[] APPLICATION_TAIL = EurekaJson.utf8("]}");
 
     private final LiveInstance[] sorted;
     private final StatusCounts counts;
+    /** The size of all statements. */
+    private final long bytes;
     /** The compressed form for the start of an answer. */
     private volatile @Nullable Deflated first;
 
@@ -35,20 +44,33 @@ final class Block {
     private volatile @Nullable Following following;
 
     /** The compressed form after a block that ends with {@code last}, whose text is the dictionary. */
-    private record Following(LiveInstance last, boolean begins, Deflated piece) {
-        @SuppressWarnings("ReferenceEquality") // instances are immutable, so a change has a new identity
+    private record Following(WeakReference<LiveInstance> last, boolean begins, Deflated piece) {
+        /** Instances are immutable, so a change has a new identity. */
         boolean fits(LiveInstance before, boolean nowBegins) {
-            return last == before && begins == nowBegins;
+            return last.refersTo(before) && begins == nowBegins;
         }
     }
 
-    private Block(LiveInstance[] sorted, StatusCounts counts) {
+    private Block(LiveInstance[] sorted, StatusCounts counts, long bytes) {
+        this.bytes = bytes;
         this.sorted = sorted;
         this.counts = counts;
     }
 
     Block(LiveInstance... sorted) {
-        this(sorted, StatusCounts.of(Stream.of(sorted).map(LiveInstance::status)));
+        this(
+                sorted,
+                StatusCounts.of(Stream.of(sorted).map(LiveInstance::status)),
+                Stream.of(sorted).mapToLong(Block::bytes).sum());
+    }
+
+    private static int bytes(LiveInstance shown) {
+        return shown.encoded().members().length;
+    }
+
+    /** The approximate size of this block in full JSON. */
+    long jsonBytes() {
+        return bytes + (long) ADDED_BYTES * sorted.length;
     }
 
     StatusCounts counts() {
@@ -108,6 +130,7 @@ final class Block {
     List<Block> with(List<LiveInstance> changed) {
         LiveInstance[] next = new LiveInstance[sorted.length + changed.size()];
         StatusCounts nextCounts = counts;
+        long nextBytes = bytes;
         int size = 0;
         int copied = 0;
         for (LiveInstance shown : changed) {
@@ -117,14 +140,18 @@ final class Block {
             size += place - copied;
             next[size++] = shown;
             nextCounts = nextCounts.plus(shown.status(), 1);
+            nextBytes += bytes(shown);
             if (at >= 0) {
+                nextBytes -= bytes(sorted[at]);
                 nextCounts = nextCounts.plus(sorted[at].status(), -1);
             }
             copied = at >= 0 ? place + 1 : place;
         }
         System.arraycopy(sorted, copied, next, size, sorted.length - copied);
         size += sorted.length - copied;
-        return size <= CAPACITY ? List.of(new Block(Arrays.copyOf(next, size), nextCounts)) : split(next, size);
+        return size <= CAPACITY
+                ? new Block(Arrays.copyOf(next, size), nextCounts, nextBytes).halvedToFit()
+                : split(next, size);
     }
 
     /** Creates the smallest number of blocks, of about the same size. */
@@ -133,6 +160,16 @@ final class Block {
         return IntStream.range(0, parts)
                 .mapToObj(part ->
                         new Block(Arrays.copyOfRange(instances, size * part / parts, size * (part + 1) / parts)))
+                .flatMap(block -> block.halvedToFit().stream())
+                .toList();
+    }
+
+    private List<Block> halvedToFit() {
+        if (bytes <= MAX_BYTES || size() == 1) {
+            return List.of(this);
+        }
+        return Stream.of(Arrays.copyOf(sorted, size() / 2), Arrays.copyOfRange(sorted, size() / 2, size()))
+                .flatMap(half -> new Block(half).halvedToFit().stream())
                 .toList();
     }
 
@@ -148,13 +185,13 @@ final class Block {
 
     /** Whether this block and a neighbour should merge. The result is at most half full, so it does not soon split. */
     boolean joins(Block neighbour) {
-        return size() + neighbour.size() <= CAPACITY / 2;
+        return size() + neighbour.size() <= CAPACITY / 2 && bytes + neighbour.bytes <= MAX_BYTES / 2;
     }
 
     Block joined(Block next) {
         LiveInstance[] both = Arrays.copyOf(sorted, size() + next.size());
         System.arraycopy(next.sorted, 0, both, size(), next.size());
-        return new Block(both, counts.replaced(StatusCounts.ZERO, next.counts));
+        return new Block(both, counts.replaced(StatusCounts.ZERO, next.counts), bytes + next.bytes);
     }
 
     /**
@@ -164,24 +201,37 @@ final class Block {
      * @param before the preceding block in the same answer, or null for the first
      * @param begins whether this block is the first of its application
      */
-    Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances) {
+    Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, CompressedBlocks kept) {
         if (before == null) {
             Deflated made = first;
             if (made == null) {
-                made = deflated(new JsonBytes(sorted.length * InstanceJson.TYPICAL_BYTES), begins, instances);
-                first = made;
+                made = deflated(new JsonBytes((int) jsonBytes()), begins, instances);
+                first = kept.admit(made) ? made : null;
             }
             return made;
         }
         LiveInstance last = before.sorted[before.sorted.length - 1];
         Following made = following;
         if (made == null || !made.fits(last, begins)) {
-            JsonBytes json = new JsonBytes((sorted.length + 1) * InstanceJson.TYPICAL_BYTES);
+            JsonBytes json = new JsonBytes((int) jsonBytes() + bytes(last) + ADDED_BYTES);
             instances.writeUnchanging(json, last);
-            made = new Following(last, begins, deflated(json, begins, instances));
-            following = made;
+            made = new Following(new WeakReference<>(last), begins, deflated(json, begins, instances));
+            following = kept.admit(made.piece) ? made : null;
         }
         return made.piece;
+    }
+
+    /** The heap of the compressed forms that this block keeps. */
+    long compressedBytes() {
+        Deflated atStart = first;
+        Following after = following;
+        return (atStart == null ? 0L : CompressedBlocks.OVERHEAD_BYTES + atStart.bytes().length)
+                + (after == null ? 0L : CompressedBlocks.OVERHEAD_BYTES + after.piece.bytes().length);
+    }
+
+    void discardCompressed() {
+        first = null;
+        following = null;
     }
 
     /** Compresses this block with the current contents of {@code json} as the dictionary. */

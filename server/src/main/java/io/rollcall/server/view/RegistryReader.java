@@ -10,6 +10,8 @@ import io.rollcall.server.format.GzipRecompressor;
 import io.rollcall.server.format.InstanceJson;
 import io.rollcall.server.format.JsonBytes;
 import io.rollcall.server.measurement.TimeHistogram;
+import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -18,20 +20,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers all reads of the registry. An answer is rendered once for each view, query and format, and cached until its
- * source is replaced, so it is never stale. Thread-safe.
+ * source is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it is
+ * sent. Thread-safe.
  */
 public final class RegistryReader {
     private final ViewPublisher publisher;
     private final InstanceJson instances;
     private final AnswerRenderer renderer;
     private final Cache<Key, Rendered> answers;
-    private final long mostRecompressed;
+    private final AnswerCollector collector = new AnswerCollector();
+    private final HeapBudget budget;
+    private final long cacheBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
     private final OutsideHeap outsideHeap = new OutsideHeap();
     private final Map<Rendering.Format, TimeHistogram> renderTimes = new EnumMap<>(Rendering.Format.class);
 
@@ -39,19 +46,27 @@ public final class RegistryReader {
 
     private record Key(Query query, Rendering rendering) {}
 
-    /** The source is weak, because a rarely requested answer would otherwise keep a whole old view in memory. */
-    private record Rendered(WeakReference<Object> source, Answer answer, boolean recompressed) {
+    /**
+     * The source is weak, because a rarely requested answer would otherwise keep a whole old view in memory.
+     *
+     * @param answer null if it must be streamed
+     */
+    private record Rendered(WeakReference<Object> source, Answer.@Nullable Whole answer, boolean recompressed) {
         boolean isOf(Object current) {
             return source.refersTo(current);
         }
     }
 
-    /** @param renewedAtMillis time of a lease's last renewal in milliseconds since the epoch, by this node's clock */
+    /**
+     * @param renewedAtMillis time of a lease's last renewal in milliseconds since the epoch, by this node's clock
+     * @param cacheBytes limit of the cached answers, which the publisher's heap budget may lower
+     */
     public RegistryReader(ViewPublisher publisher, ToLongFunction<Lease> renewedAtMillis, long cacheBytes) {
         this.publisher = publisher;
         this.instances = new InstanceJson(renewedAtMillis);
-        this.renderer = new AnswerRenderer(instances);
-        this.mostRecompressed = cacheBytes / 8;
+        this.budget = publisher.budget();
+        this.cacheBytes = cacheBytes;
+        this.renderer = new AnswerRenderer(instances, budget.capacity(Share.CACHED_ANSWERS));
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
         }
@@ -59,10 +74,21 @@ public final class RegistryReader {
                 .maximumWeight(cacheBytes)
                 .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.answer))
                 .build();
+        budget.report(Share.CACHED_ANSWERS, usedBytes::get);
+        trim();
+    }
+
+    /** Fits the caches to the room that the heap budget has for them now. Must be called regularly. */
+    public void trim() {
+        long capacity = budget.capacity(Share.CACHED_ANSWERS);
+        long blocks = renderer.trim(publisher.current(), capacity);
+        var eviction = answers.policy().eviction().orElseThrow();
+        eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
+        usedBytes.set(blocks + eviction.weightedSize().orElseThrow());
     }
 
     /** Approximate memory of a cached answer. It includes the query, because clients choose its length. */
-    static int weight(Query query, Answer answer) {
+    static int weight(Query query, @Nullable Answer answer) {
         int name = query instanceof Query.VirtualAddress address
                 ? 2 * address.vip().length()
                 : 0;
@@ -82,12 +108,30 @@ public final class RegistryReader {
             if (now == null || (other != null && other.isOf(now))) {
                 return now == null ? null : other;
             }
-            long begin = publisher.nanos();
-            Answer answer = renderer.render(query, rendering, view);
-            Objects.requireNonNull(renderTimes.get(rendering.format())).add(publisher.nanos() - begin);
-            return new Rendered(new WeakReference<>(now), answer, false);
+            return render(renderer.plan(query, rendering, view), rendering, now);
         });
-        return made == null ? null : made.answer;
+        if (made != null && made.answer != null) {
+            return made.answer;
+        }
+        RegistryView view = publisher.current();
+        return source(query, view) == null
+                ? null
+                : renderer.plan(query, rendering, view).content().streamed();
+    }
+
+    /** Returns null if other answers that are being rendered leave no room for this one. */
+    private @Nullable Rendered render(AnswerRenderer.Plan plan, Rendering rendering, Object source) {
+        long begin = publisher.nanos();
+        // Joining the pieces of an answer takes the same memory again.
+        long maxBytes = Math.min(budget.capacity(Share.CACHED_ANSWERS) / 2, budget.heapBytes() / 16);
+        try {
+            Answer.Whole whole = plan.isWorthKeeping() ? collector.collect(plan.content(), maxBytes) : null;
+            return new Rendered(new WeakReference<>(source), whole, false);
+        } catch (AnswerCollector.NoRoomException noRoom) {
+            return noRoom.isTooLarge ? new Rendered(new WeakReference<>(source), null, false) : null;
+        } finally {
+            Objects.requireNonNull(renderTimes.get(rendering.format())).add(publisher.nanos() - begin);
+        }
     }
 
     /** The same, but never renders: returns null if the cache has no current answer. */
@@ -116,17 +160,18 @@ public final class RegistryReader {
      */
     void recompress(BooleanSupplier goOn) {
         Rendered cached = answers.getIfPresent(FULL);
+        Answer.Whole whole = cached == null ? null : cached.answer;
         if (cached == null
                 || cached.recompressed
                 || !cached.isOf(applications())
-                || !(cached.answer instanceof Answer.Whole whole)
-                || whole.length() > mostRecompressed) {
+                || whole == null
+                || whole.length() > Math.min(cacheBytes / 8, budget.capacity(Share.CACHED_ANSWERS) / 2)) {
             return;
         }
         byte[] original = whole.bytes().array();
         byte[] smaller = GzipRecompressor.recompress(original, goOn);
         if (smaller != null || goOn.getAsBoolean()) {
-            Answer kept = new Answer.Whole(outsideHeap.hold(smaller == null ? original : smaller));
+            Answer.Whole kept = new Answer.Whole(outsideHeap.hold(smaller == null ? original : smaller));
             answers.asMap().replace(FULL, cached, new Rendered(cached.source, kept, true));
         }
     }

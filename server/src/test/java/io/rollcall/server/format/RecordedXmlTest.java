@@ -13,7 +13,6 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -27,16 +26,12 @@ class RecordedXmlTest {
     @ParameterizedTest
     @ValueSource(strings = {"apps-xml-200", "delta-xml-200", "vips-xml-200"})
     void a_recorded_list_of_applications_is_written_byte_for_byte(String name) {
-        List<byte[]> pieces = new ArrayList<>();
-        for (Application application : RecordedTraffic.applicationsInXml(name)) {
-            pieces.add(EurekaXml.applicationElement(application, false));
-        }
-
-        byte[] written = EurekaXml.applications(
+        ListLayout layout = EurekaXml.list(
                 element("versions__delta", RecordedTraffic.responseText(name)),
                 element("apps__hashcode", RecordedTraffic.responseText(name)),
-                pieces,
                 false);
+
+        byte[] written = WholeDocuments.of(layout, RecordedTraffic.applicationsInXml(name));
 
         assertThat(text(written)).isEqualTo(RecordedTraffic.responseText(name));
     }
@@ -46,7 +41,8 @@ class RecordedXmlTest {
     void a_recorded_application_is_written_byte_for_byte(String name) {
         Application application = RecordedTraffic.applicationsInXml(name).get(0);
 
-        assertThat(text(EurekaXml.application(application, false))).isEqualTo(RecordedTraffic.responseText(name));
+        assertThat(text(WholeDocuments.of(EurekaXml.application(false), List.of(application))))
+                .isEqualTo(RecordedTraffic.responseText(name));
     }
 
     @Test
@@ -58,33 +54,25 @@ class RecordedXmlTest {
 
     @Test
     void the_compact_formats_of_recorded_applications_are_written_byte_for_byte() {
-        List<byte[]> xml = new ArrayList<>();
-        List<byte[]> json = new ArrayList<>();
-        for (Application application : RecordedTraffic.applicationsInXml("apps-xml-200")) {
-            xml.add(EurekaXml.applicationElement(application, true));
-            json.add(CompactJson.applicationElement(application));
-        }
+        List<Application> all = RecordedTraffic.applicationsInXml("apps-xml-200");
         String hash = "DOWN_1_OUT_OF_SERVICE_1_UNKNOWN_1_UP_17_";
 
-        assertThat(text(EurekaXml.applications("1", hash, xml, true)))
+        assertThat(text(WholeDocuments.of(EurekaXml.list("1", hash, true), all)))
                 .isEqualTo(RecordedTraffic.responseText("apps-compact-xml"));
-        assertThat(text(CompactJson.applications("1", hash, json)))
+        assertThat(text(WholeDocuments.of(CompactJson.list("1", hash), all)))
                 .isEqualTo(RecordedTraffic.responseText("apps-compact-json"));
     }
 
     @Test
     void a_compact_delta_and_a_compact_application_are_written_byte_for_byte() {
-        List<byte[]> delta = new ArrayList<>();
-        for (Application application : RecordedTraffic.applicationsInXml("delta-xml-200")) {
-            delta.add(CompactJson.applicationElement(application));
-        }
+        List<Application> delta = RecordedTraffic.applicationsInXml("delta-xml-200");
         String hash = element("apps__hashcode", RecordedTraffic.responseText("delta-xml-200"));
         Application application =
                 RecordedTraffic.applicationsInXml("app-xml-200").get(0);
 
-        assertThat(text(CompactJson.applications("6", hash, delta)))
+        assertThat(text(WholeDocuments.of(CompactJson.list("6", hash), delta)))
                 .isEqualTo(RecordedTraffic.responseText("delta-compact-json"));
-        assertThat(text(CompactJson.application(application)))
+        assertThat(text(WholeDocuments.of(CompactJson.application(), List.of(application))))
                 .isEqualTo(RecordedTraffic.responseText("app-compact-json"));
     }
 
@@ -152,13 +140,13 @@ class RecordedXmlTest {
 
     @Test
     void an_answer_without_applications_is_complete() {
-        assertThat(text(EurekaXml.applications("-1", "", List.of(), false)))
+        assertThat(text(WholeDocuments.of(EurekaXml.list("-1", "", false), List.of())))
                 .isEqualTo("<applications>\n  <versions__delta>-1</versions__delta>\n"
                         + "  <apps__hashcode></apps__hashcode>\n</applications>");
-        assertThat(text(EurekaXml.applications("-1", "", List.of(), true)))
+        assertThat(text(WholeDocuments.of(EurekaXml.list("-1", "", true), List.of())))
                 .isEqualTo("<applications><versions__delta>-1</versions__delta>"
                         + "<apps__hashcode></apps__hashcode></applications>");
-        assertThat(text(CompactJson.applications("-1", "", List.of())))
+        assertThat(text(WholeDocuments.of(CompactJson.list("-1", ""), List.of())))
                 .isEqualTo(
                         "{\"applications\":{\"application\":[],\"versions__delta\":\"-1\",\"apps__hashcode\":\"\"}}");
     }
@@ -167,8 +155,8 @@ class RecordedXmlTest {
     void compact_formats_keep_only_the_amazon_metadata_that_callers_need() {
         Application amazon = RecordedTraffic.applicationsInXml("app-xml-amazon").get(0);
 
-        String xml = text(EurekaXml.application(amazon, true));
-        String json = text(CompactJson.application(amazon));
+        String xml = text(WholeDocuments.of(EurekaXml.application(true), List.of(amazon)));
+        String json = text(WholeDocuments.of(CompactJson.application(), List.of(amazon)));
 
         assertThat(xml)
                 .contains("<name>Amazon</name><metadata><public-hostname>h</public-hostname>"

@@ -45,12 +45,12 @@ final class RegistrationProperties {
         requireEqual(
                 "compact JSON",
                 read.instance().hostName(),
-                EurekaJson.readApplication(CompactJson.application(application))
+                EurekaJson.readApplication(WholeDocuments.of(CompactJson.application(), List.of(application)))
                         .instances()
                         .get(0)
                         .instance()
                         .hostName());
-        EurekaXml.application(application, true);
+        WholeDocuments.of(EurekaXml.application(true), List.of(application));
     }
 
     private static void requireEqual(String format, Object before, Object after) {

@@ -95,8 +95,8 @@ class XmlRoundTripTest {
             RegisteredInstance made = GeneratedInstances.of(seed);
             Application application = new Application(made.key().app(), List.of(made, made));
             for (boolean compact : new boolean[] {false, true}) {
-                byte[] piece = EurekaXml.applicationElement(application, compact);
-                byte[] all = EurekaXml.applications("1", "UP_2_", List.of(piece, piece), compact);
+                byte[] all =
+                        WholeDocuments.of(EurekaXml.list("1", "UP_2_", compact), List.of(application, application));
 
                 assertThatCode(() -> parser.parse(new ByteArrayInputStream(all)))
                         .as("seed %s", seed)
@@ -116,7 +116,8 @@ class XmlRoundTripTest {
         Instance odd =
                 Instance.of("A", "i", "h", "10.0.0.1", new Port(80, true)).withMetadata(pairs);
 
-        byte[] xml = EurekaXml.application(new Application("A", List.of(registered(odd))), false);
+        byte[] xml = WholeDocuments.of(
+                EurekaXml.application(false), List.of(new Application("A", List.of(registered(odd)))));
 
         DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
         factory.setNamespaceAware(true);

@@ -16,6 +16,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.format.Deflated;
+import io.rollcall.server.format.WholeDocuments;
 import io.rollcall.server.health.OddServer;
 import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.testkit.Gzip;
@@ -65,7 +66,9 @@ class GzipAssemblyTest {
                         });
                 before = plain;
             }
-            assertThat(Gzip.unpack(Deflated.gzip(whole))).as("seed %d", seed).isEqualTo(expected.toByteArray());
+            assertThat(Gzip.unpack(WholeDocuments.gzip(whole)))
+                    .as("seed %d", seed)
+                    .isEqualTo(expected.toByteArray());
         }
     }
 
@@ -112,7 +115,7 @@ class GzipAssemblyTest {
         byte[] noise = new byte[3_000];
         random.nextBytes(noise);
         for (int length = 0; length <= noise.length; length++) {
-            byte[] member = Deflated.gzip(List.of(Deflated.of(noise, 0, length)));
+            byte[] member = WholeDocuments.gzip(List.of(Deflated.of(noise, 0, length)));
             assertThat(Gzip.unpack(member)).hasSize(length);
         }
     }

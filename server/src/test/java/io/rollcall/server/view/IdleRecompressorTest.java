@@ -13,6 +13,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.format.Deflated;
 import io.rollcall.server.format.GzipRecompressor;
+import io.rollcall.server.format.WholeDocuments;
 import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
@@ -151,11 +152,11 @@ class IdleRecompressorTest {
     void an_answer_that_cannot_shrink_is_kept() {
         byte[] noise = new byte[5_000];
         seeded(1).nextBytes(noise);
-        byte[] member = Deflated.gzip(List.of(Deflated.stored(noise)));
+        byte[] member = WholeDocuments.gzip(List.of(Deflated.stored(noise)));
         byte[] recompressed = Objects.requireNonNull(GzipRecompressor.recompress(member, () -> true));
         assertThat(Gzip.unpack(recompressed)).isEqualTo(noise);
         assertThat(GzipRecompressor.recompress(recompressed, () -> true)).isNull();
-        byte[] empty = Deflated.gzip(List.of());
+        byte[] empty = WholeDocuments.gzip(List.of());
         byte[] again = GzipRecompressor.recompress(empty, () -> true);
         assertThat(Gzip.unpack(again == null ? empty : again)).isEmpty();
     }

@@ -2,9 +2,11 @@ package io.rollcall.server.api.v1;
 
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.server.access.AuditedChange;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.api.ChangeResponses;
+import io.rollcall.server.api.DocumentResponse;
 import io.rollcall.server.api.JsonResponse;
 import io.rollcall.server.api.Parameters;
 import io.rollcall.server.api.RequestBodies;
@@ -25,6 +27,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -49,10 +52,10 @@ public record BackupResource(Registry registry, InstantSource wall) {
                 return ChangeResponses.failure(read);
             }
         }
-        byte[] file = BackupWriter.write(store.copy(), wall.instant());
-        return Response.ok(file)
+        StoreCopy copy = store.copy();
+        Instant savedAt = wall.instant();
+        return DocumentResponse.of(out -> BackupWriter.write(copy, savedAt, out))
                 .header("Content-Type", "application/gzip")
-                .header("Content-Length", file.length)
                 .header("Cache-Control", "no-store")
                 .build();
     }
