@@ -30,10 +30,10 @@ final class Engine {
     /** Log index of the newest configuration when this member learned of its removal; empty if it was not removed. */
     private volatile OptionalLong removedAfter = OptionalLong.empty();
 
-    private Engine(RaftSettings settings, EntryMachine machine, Optional<Bootstrap> bootstrap, boolean removed)
+    private Engine(RaftSettings settings, HistoryGuard guard, Optional<Bootstrap> bootstrap, boolean removed)
             throws IOException {
         this.settings = settings;
-        this.machine = machine;
+        this.machine = guard.machine();
         RaftProperties properties = EngineProperties.of(settings);
         if (removed) {
             EngineProperties.postponeFirstElection(properties);
@@ -41,7 +41,7 @@ final class Engine {
         this.tls =
                 settings.security() instanceof MutualTls files ? Optional.of(MemberTls.open(files)) : Optional.empty();
         Parameters parameters =
-                MemberRpcType.use(properties, new MemberRpcType.Context(settings, tls, machine::disconnected));
+                MemberRpcType.use(properties, new MemberRpcType.Context(settings, tls, machine::disconnected, guard));
         RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setProperties(properties)
@@ -52,7 +52,7 @@ final class Engine {
         this.server = builder.build();
         this.group = new GroupState(settings, server, groupId(settings));
         this.client = new EngineClient(server, groupId(settings));
-        this.members = new MemberWatch(group, client);
+        this.members = new MemberWatch(group, client, machine.comparisons());
     }
 
     private static RaftGroupId groupId(RaftSettings settings) {
@@ -72,9 +72,9 @@ final class Engine {
      * @param bootstrap how this member began; empty if it has no data and that is not decided yet
      * @param removed whether the group has removed this member although its own log does not say so
      */
-    static Engine start(RaftSettings settings, EntryMachine machine, Optional<Bootstrap> bootstrap, boolean removed)
+    static Engine start(RaftSettings settings, HistoryGuard guard, Optional<Bootstrap> bootstrap, boolean removed)
             throws IOException {
-        Engine engine = new Engine(settings, machine, bootstrap, removed);
+        Engine engine = new Engine(settings, guard, bootstrap, removed);
         try {
             engine.server
                     .getServerRpc()

@@ -1,10 +1,13 @@
 package io.rollcall.raft;
 
+import io.rollcall.raft.agreement.Fingerprint;
+import io.rollcall.raft.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
@@ -34,6 +37,7 @@ import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -229,6 +233,29 @@ final class EngineClient {
                     GroupInfoReplyProto::parseFrom);
         } catch (IOException noAddress) {
             return CompletableFuture.failedFuture(noAddress);
+        }
+    }
+
+    /** Asks another member for its fingerprint. One that refuses this member's greeting sends it with the refusal. */
+    CompletableFuture<Fingerprint> fingerprint(RaftPeerId member) {
+        try {
+            return MemberAnswers.call(
+                            rpc.link(member), MemberCall.FINGERPRINT, Empty.getDefaultInstance(), Fingerprint::read)
+                    .exceptionally(failed -> fingerprintOfRefusal(member, MemberAnswers.failure(failed)));
+        } catch (IOException noAddress) {
+            return CompletableFuture.failedFuture(noAddress);
+        }
+    }
+
+    private static Fingerprint fingerprintOfRefusal(RaftPeerId member, IOException failure) {
+        try {
+            if (failure instanceof RefusedGreetingException refused
+                    && refused.member().equals(member.toString())) {
+                return Fingerprint.read(refused.card());
+            }
+            throw failure;
+        } catch (IOException none) {
+            throw new CompletionException(none);
         }
     }
 

@@ -6,6 +6,7 @@ import io.rollcall.raft.GroupSurvey.Leader;
 import io.rollcall.raft.MemberFile.Bootstrap;
 import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.raft.entry.EntryTable;
+import io.rollcall.raft.entry.GroupIdentity;
 import io.rollcall.raft.log.DamagedStoreException;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,6 +56,8 @@ final class EngineSupervisor implements AutoCloseable {
     private final SilentLeader silentLeader;
     final MembershipChanges membershipChanges;
     private final InvitedMembers invited;
+    private final Divergence divergence;
+    private final ChecksumRound checksums;
     private final AtomicLong leaderChanges = new AtomicLong();
     /** Log index up to which the table was complete when the running engine started; -1 if the table was empty. */
     private volatile long restoredIndex = -1;
@@ -84,6 +87,9 @@ final class EngineSupervisor implements AutoCloseable {
         this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
         this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
+        this.divergence = new Divergence(settings, lifecycle, environment.nodes(), this::appliedIndex);
+        this.checksums =
+                new ChecksumRound(settings, divergence, environment.random().nextLong());
     }
 
     /** Starts the engine if there is a log or the settings name other members. Otherwise the first command starts it. */
@@ -125,7 +131,11 @@ final class EngineSupervisor implements AutoCloseable {
         long lag = Math.max(0, members.map(MemberWatch::committedIndex).orElse(-1L) - index);
         boolean isBehind = members.filter(watch -> watch.isBehind(index)).isPresent();
         return new GroupView(
-                members.map(watch -> watch.members(index)).orElse(Map.of()), lag, staleBecause(lag, isBehind));
+                GroupIdentity.of(table.digest()),
+                members.map(watch -> watch.members(index)).orElse(Map.of()),
+                lag,
+                staleBecause(lag, isBehind),
+                divergence.isFound());
     }
 
     private String staleBecause(long lag, boolean isBehind) {
@@ -165,6 +175,9 @@ final class EngineSupervisor implements AutoCloseable {
             if (lock == null) {
                 lock = DirectoryLock.acquire(settings.dataDir());
             }
+            if (divergence.load()) {
+                return;
+            }
             snapshotter.clear();
             EngineFiles.prepare(settings.groupDirectory());
             disk.check();
@@ -177,7 +190,9 @@ final class EngineSupervisor implements AutoCloseable {
             if (bootstrap.isPresent()) {
                 StartCheck.requireLog(settings, lastVotedTerm, positions);
             }
-            Engine started = Engine.start(settings, new EntryMachine(table, restoredIndex, this), bootstrap, removed);
+            EntryMachine machine = new EntryMachine(table, restoredIndex, settings.groupId(), this);
+            Engine started =
+                    Engine.start(settings, new HistoryGuard(settings.self(), machine, divergence), bootstrap, removed);
             engine.set(started);
             joiner.join(started, bootstrap);
             loop.after(CHECK_INTERVAL, this::check);
@@ -255,6 +270,7 @@ final class EngineSupervisor implements AutoCloseable {
 
     private void maintain(Engine running) {
         running.members().check(loop.nanos());
+        checksums.check(running);
         leaderWatch.check(running);
         silentLeader.watch();
         joiner.requireMembership(running);
@@ -303,6 +319,10 @@ final class EngineSupervisor implements AutoCloseable {
         leaderChanges.incrementAndGet();
         loop.execute(() -> engine().ifPresent(running -> running.members().ask(loop.nanos())));
         silentLeader.watch();
+    }
+
+    void leads() {
+        loop.execute(() -> engine().ifPresent(checksums::writeIdentity));
     }
 
     void membersChanged() {

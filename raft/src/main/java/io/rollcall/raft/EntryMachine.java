@@ -1,5 +1,6 @@
 package io.rollcall.raft;
 
+import io.rollcall.raft.agreement.Comparisons;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.EntryTable;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -50,16 +52,19 @@ final class EntryMachine extends BaseStateMachine {
     private final EngineSupervisor supervisor;
     private final SnapshotStorage storage = new SnapshotStorage();
     private final AtomicLong appliedBytes = new AtomicLong();
+    private final Comparisons comparisons;
     private volatile @Nullable String logFailure;
 
     /**
      * Entries up to {@code restoredIndex} are in the table already, or it is -1. They are not applied again, so that
      * readers never see an older state.
      */
-    EntryMachine(EntryTable table, long restoredIndex, EngineSupervisor supervisor) {
+    EntryMachine(EntryTable table, long restoredIndex, UUID cluster, EngineSupervisor supervisor) {
         this.table = table;
         this.restoredIndex = restoredIndex;
         this.supervisor = supervisor;
+        this.comparisons = new Comparisons(cluster);
+        comparisons.applied(restoredIndex, table.digest());
     }
 
     record Cut(TermIndex at, StoreCopy copy) {}
@@ -68,6 +73,15 @@ final class EntryMachine extends BaseStateMachine {
     synchronized Optional<Cut> cut() {
         TermIndex at = getLastAppliedTermIndex();
         return at.getIndex() < Math.max(0, restoredIndex) ? Optional.empty() : Optional.of(new Cut(at, table.copy()));
+    }
+
+    Comparisons comparisons() {
+        return comparisons;
+    }
+
+    /** Log index up to which the table is applied, in this run or an earlier one; -1 if it is empty. */
+    long tableIndex() {
+        return Math.max(restoredIndex, appliedIndex());
     }
 
     /** Total size of the batches applied since the start, in bytes. */
@@ -116,6 +130,7 @@ final class EntryMachine extends BaseStateMachine {
             throw new IOException(damaged);
         }
         setLastAppliedTermIndex(snapshot.getTermIndex());
+        comparisons.applied(snapshot.getIndex(), table.digest());
         supervisor.advanced(snapshot.getTermIndex());
     }
 
@@ -166,6 +181,7 @@ final class EntryMachine extends BaseStateMachine {
             synchronized (this) {
                 results = BatchCodec.results(batch.map(table::apply).orElse(List.of()));
                 updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+                comparisons.applied(entry.getIndex(), table.digest());
             }
         } catch (RuntimeException broken) {
             supervisor.fail("entry " + entry.getIndex() + " of the log can not be applied: " + broken.getMessage());
@@ -179,6 +195,7 @@ final class EntryMachine extends BaseStateMachine {
     @Override
     public synchronized void notifyTermIndexUpdated(long term, long index) {
         updateLastAppliedTermIndex(term, index);
+        comparisons.applied(index, table.digest());
         supervisor.advanced(getLastAppliedTermIndex());
     }
 
@@ -190,6 +207,11 @@ final class EntryMachine extends BaseStateMachine {
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
         supervisor.leaderChanged();
+    }
+
+    @Override
+    public void notifyLeaderReady() {
+        supervisor.leads();
     }
 
     @Override

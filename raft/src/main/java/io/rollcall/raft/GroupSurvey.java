@@ -1,6 +1,7 @@
 package io.rollcall.raft;
 
 import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.raft.link.RefusedGreetingException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -23,13 +24,15 @@ import org.apache.ratis.protocol.exceptions.GroupMismatchException;
  * @param followers ids of the others that have a log
  * @param silent those that do not answer, each with the reason
  * @param elsewhere ids of the others that are in another group, whose {@code raft.cluster} differs
+ * @param refusing the silent ones that refuse a connection from this member, each with its reason
  */
 record GroupSurvey(
         int others,
         Optional<Leader> leader,
         List<String> followers,
         Map<String, String> silent,
-        List<String> elsewhere) {
+        List<String> elsewhere,
+        List<String> refusing) {
     record Leader(RaftPeerId id, List<RaftPeer> members) {
         boolean leads(String member) {
             return Peers.find(members, member).isPresent();
@@ -42,6 +45,7 @@ record GroupSurvey(
         List<String> followers = new ArrayList<>();
         Map<String, String> silent = new LinkedHashMap<>();
         List<String> elsewhere = new ArrayList<>();
+        List<String> refusing = new ArrayList<>();
         for (Member other : others) {
             RaftPeerId id = RaftPeerId.valueOf(other.id());
             try {
@@ -51,18 +55,21 @@ record GroupSurvey(
                         .orElse(null);
                 if (info != null && info.getRoleInfoProto().getRole() == RaftPeerRole.LEADER) {
                     Leader leader = new Leader(id, List.copyOf(info.getGroup().getPeers()));
-                    return new GroupSurvey(others.size(), Optional.of(leader), followers, silent, elsewhere);
+                    return new GroupSurvey(others.size(), Optional.of(leader), followers, silent, elsewhere, refusing);
                 }
                 if (info != null) {
                     followers.add(other.id());
                 }
             } catch (GroupMismatchException another) {
                 elsewhere.add(other.id());
+            } catch (RefusedGreetingException refused) {
+                silent.put(other.id(), refused.reason());
+                refusing.add(other.id() + " (" + refused.reason() + ")");
             } catch (IOException | RuntimeException failed) {
                 silent.put(other.id(), reason(failed));
             }
         }
-        return new GroupSurvey(others.size(), Optional.empty(), followers, silent, elsewhere);
+        return new GroupSurvey(others.size(), Optional.empty(), followers, silent, elsewhere, refusing);
     }
 
     /** Says in plain words why a request to another member failed. The engine passes on texts of its libraries. */
@@ -86,7 +93,7 @@ record GroupSurvey(
         return message.split("\\. |\n", 2)[0];
     }
 
-    private static boolean hasLog(GroupInfoReply info) {
+    static boolean hasLog(GroupInfoReply info) {
         return info.getLogInfoProto().hasLastEntry() || info.getLogInfoProto().hasLastSnapshot();
     }
 
@@ -133,6 +140,9 @@ record GroupSurvey(
             return "there is no leader: " + String.join(", ", elsewhere)
                     + " belongs to a group of another name now. If that group was recovered without this member, set"
                     + " raft.cluster as it is there, and start this node without its old data";
+        }
+        if (!refusing.isEmpty()) {
+            return "there is no leader, and this member is refused by " + String.join(", ", refusing);
         }
         return all - silent.size() >= majority
                 ? ""

@@ -13,7 +13,9 @@ enum MemberCall {
     SET_CONFIGURATION(8),
     TRANSFER_LEADERSHIP(9),
     /** Asks a follower whether its connection from the leader has ended too. */
-    LEADER_LOST(10);
+    LEADER_LOST(10),
+    /** Asks for the summary of the member's entries. */
+    FINGERPRINT(11);
 
     private static final MemberCall[] ALL = values();
 

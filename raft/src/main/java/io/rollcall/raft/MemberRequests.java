@@ -2,6 +2,7 @@ package io.rollcall.raft;
 
 import io.rollcall.raft.link.LinkPort;
 import io.rollcall.raft.link.LinkPort.Answer;
+import io.rollcall.raft.link.Reception.Refusal;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -47,16 +49,28 @@ final class MemberRequests implements LinkPort.Requests {
     private final MemberRpc rpc;
     private final DurableAnswers durable;
     private final Consumer<String> disconnected;
+    private final HistoryGuard guard;
     /** Who sent the last heartbeat or entries; null before the first one. */
     private volatile @Nullable Sender lastSender;
 
     private record Sender(RaftRpcRequestProto leader, long term, boolean isAdding) {}
 
-    MemberRequests(RaftServer server, MemberRpc rpc, DurableAnswers durable, Consumer<String> disconnected) {
+    MemberRequests(
+            RaftServer server,
+            MemberRpc rpc,
+            DurableAnswers durable,
+            Consumer<String> disconnected,
+            HistoryGuard guard) {
         this.durable = durable;
         this.server = server;
         this.rpc = rpc;
         this.disconnected = disconnected;
+        this.guard = guard;
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String caller, String wanted, byte[] card) throws IOException {
+        return guard.refusal(caller, wanted, card);
     }
 
     @Override
@@ -95,7 +109,12 @@ final class MemberRequests implements LinkPort.Requests {
     }
 
     private void answer(String from, MemberCall call, byte[] body, Answer answer) throws IOException {
+        guard.requireNoDivergence();
         switch (call) {
+            case FINGERPRINT -> {
+                Empty.parseFrom(body);
+                answer.send(guard.fingerprint());
+            }
             case APPEND -> append(AppendEntriesRequestProto.parseFrom(body), answer);
             case VOTE -> send(answer, durable.vote(RequestVoteRequestProto.parseFrom(body)));
             case START_ELECTION ->
@@ -144,6 +163,7 @@ final class MemberRequests implements LinkPort.Requests {
     private void append(AppendEntriesRequestProto request, Answer answer) throws IOException {
         long index = request.getEntriesCount() == 0 ? -1 : request.getEntries(0).getIndex();
         Timeline.add(index, "received");
+        guard.check(request, server);
         lastSender = new Sender(request.getServerRequest(), request.getLeaderTerm(), request.getInitializing());
         send(answer, durable.append(request), reply -> {
             Timeline.add(index, "on disk");

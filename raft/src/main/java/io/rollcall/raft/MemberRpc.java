@@ -51,6 +51,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final RaftServer server;
     private final RaftSettings settings;
     private final Wire wire;
+    private final HistoryGuard guard;
     final GrpcMembers older;
     private final Map<RaftPeerId, MemberLink> links = new ConcurrentHashMap<>();
     /** The senders of the log to the followers; empty unless this member leads. */
@@ -66,9 +67,10 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
         this.server = server;
         this.settings = context.settings();
         this.wire = context.wire();
+        this.guard = context.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
         this.older = new GrpcMembers(durable.asServer(), context.tls());
-        this.requests = new MemberRequests(server, this, durable, context.disconnected());
+        this.requests = new MemberRequests(server, this, durable, context.disconnected(), guard);
     }
 
     static MemberRpc of(RaftServer server) {
@@ -110,7 +112,14 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
 
     private MemberLink link(Member member) {
         return new MemberLink(
-                settings.self(), member.id(), member.host(), member.port(), wire, writers, requests::notice);
+                settings.self(),
+                member.id(),
+                member.host(),
+                member.port(),
+                wire,
+                writers,
+                requests::notice,
+                guard::fingerprint);
     }
 
     MemberLink link(RaftPeerId to) throws IOException {

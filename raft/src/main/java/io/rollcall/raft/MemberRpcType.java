@@ -25,7 +25,7 @@ final class MemberRpcType implements RpcType {
      *
      * @param disconnected receives the id of a member whose connection has ended
      */
-    record Context(RaftSettings settings, Optional<MemberTls> tls, Consumer<String> disconnected) {
+    record Context(RaftSettings settings, Optional<MemberTls> tls, Consumer<String> disconnected, HistoryGuard guard) {
         Wire wire() {
             return tls.<Wire>map(files -> new TlsWire(
                             files.identity().keyManager(), files.trusted().trustManager()))

@@ -2,7 +2,10 @@ package io.rollcall.raft;
 
 import io.rollcall.raft.GroupView.MemberView;
 import io.rollcall.raft.StoreStatus.Role;
+import io.rollcall.raft.agreement.Comparisons;
+import io.rollcall.raft.agreement.Verdict;
 import io.rollcall.raft.link.FailedRequestException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +17,7 @@ import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogInfoProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +30,7 @@ final class MemberWatch {
 
     private final GroupState group;
     private final EngineClient client;
+    private final Comparisons comparisons;
     private final Map<RaftPeerId, Watched> watched = new ConcurrentHashMap<>();
 
     /** The group's commit index at the last check, and at the one before. */
@@ -35,9 +40,10 @@ final class MemberWatch {
     /** A member that has not applied this index lags by more than two checks. */
     private volatile long overdue = -1;
 
-    MemberWatch(GroupState group, EngineClient client) {
+    MemberWatch(GroupState group, EngineClient client, Comparisons comparisons) {
         this.group = group;
         this.client = client;
+        this.comparisons = comparisons;
     }
 
     /**
@@ -89,9 +95,13 @@ final class MemberWatch {
         long committed = committedIndex();
         return client.groupInfoAsync(id).whenComplete((info, failed) -> {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
-            // A member that has not opened its log answers with a failure.
-            member.reachable = info != null || MemberAnswers.failure(failed) instanceof FailedRequestException;
+            member.reachable = info != null || isAnswer(MemberAnswers.failure(failed));
         });
+    }
+
+    /** A member that has not opened its log answers with a failure. */
+    private static boolean isAnswer(IOException failure) {
+        return failure instanceof FailedRequestException || failure instanceof ServerNotReadyException;
     }
 
     private static Answer answer(GroupInfoReplyProto info, long committedHere) {
@@ -129,7 +139,8 @@ final class MemberWatch {
             members.put(
                     peer.getId().toString(),
                     client.isSelf(peer.getId())
-                            ? new MemberView(group.role(), true, OptionalLong.of(Math.max(0, committed - applied)))
+                            ? new MemberView(
+                                    group.role(), true, OptionalLong.of(Math.max(0, committed - applied)), Verdict.SAME)
                             : other(peer.getId(), committed));
         }
         return members;
@@ -144,13 +155,15 @@ final class MemberWatch {
                 && client.isReached(id)
                 && !group.silentFor(SILENCE).contains(id);
         boolean reachable = answers || follows || client.isOlder(id);
+        Verdict entries = comparisons.verdict(id.toString());
         if (answer == null) {
-            return new MemberView(Role.NONE, reachable, OptionalLong.empty());
+            return new MemberView(Role.NONE, reachable, OptionalLong.empty(), entries);
         }
         boolean isCurrent = answers && answer.role != Role.NONE;
         return new MemberView(
                 reachable ? answer.role : Role.NONE,
                 reachable,
-                OptionalLong.of(isCurrent ? answer.lag : Math.max(0, committed - answer.applied)));
+                OptionalLong.of(isCurrent ? answer.lag : Math.max(0, committed - answer.applied)),
+                entries);
     }
 }

@@ -46,6 +46,14 @@ final class MembershipChanges {
             // The same check as for the configured members. Without TLS, it keeps this member from connecting to an
             // address that is not on loopback and sending the log there.
             RaftSettings.requireMembers(wanted.stream().map(Peers::member).toList(), settings.security());
+            // Connections go to the address in the settings, if these name the member.
+            Member called = Peers.find(Peers.of(settings), member.id())
+                    .map(Peers::member)
+                    .orElse(member);
+            Optional<String> refusal = new NewMemberCheck(running, called).refusal();
+            if (refusal.isPresent()) {
+                return new MembershipResult.Refused(refusal.get());
+            }
             return result(running.client().changeMembers(leader, current, wanted), wanted);
         });
     }

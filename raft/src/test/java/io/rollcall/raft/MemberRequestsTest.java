@@ -3,6 +3,8 @@ package io.rollcall.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.raft.agreement.Fingerprint;
+import io.rollcall.raft.entry.TableDigest;
 import io.rollcall.raft.link.FailedRequestException;
 import io.rollcall.raft.link.MemberLink;
 import io.rollcall.raft.link.PlainWire;
@@ -15,14 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MemberRequestsTest {
     private static final byte[] GARBAGE = {127, 0, 127};
+    private static final Fingerprint EMPTY =
+            new Fingerprint(RaftSettings.groupId("test"), -1, TableDigest.EMPTY, false);
 
     @Test
     void requests_that_a_member_does_not_understand_fail_with_the_reason(@TempDir Path directory) {
         try (Stores stores = new Stores(directory, 3)) {
             stores.start("n0");
             int port = stores.members().get(0).port();
-            try (MemberLink link =
-                    new MemberLink("n1", "n0", "127.0.0.1", port, new PlainWire(), Runnable::run, notice -> {})) {
+            try (MemberLink link = new MemberLink(
+                    "n1", "n0", "127.0.0.1", port, new PlainWire(), Runnable::run, notice -> {}, EMPTY::toBytes)) {
                 Eventually.until("its port is open", () -> link.open()
                         .handle((opened, failure) -> failure == null)
                         .get());

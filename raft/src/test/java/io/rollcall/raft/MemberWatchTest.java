@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.raft.GroupView.MemberView;
 import io.rollcall.raft.StoreStatus.Role;
+import io.rollcall.raft.agreement.Verdict;
 import io.rollcall.raft.entry.ProposeResult;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -42,6 +43,6 @@ class MemberWatchTest {
     }
 
     private static MemberView current(Role role) {
-        return new MemberView(role, true, OptionalLong.of(0));
+        return new MemberView(role, true, OptionalLong.of(0), Verdict.SAME);
     }
 }

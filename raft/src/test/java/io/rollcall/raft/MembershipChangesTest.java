@@ -30,9 +30,57 @@ class MembershipChangesTest {
 
             // On a busy machine, the leader may change first.
             Eventually.asserted(() -> assertThat(why(stores.leader().add(absent).join()))
-                    .startsWith("the new member did not catch up in time; check that it runs"));
+                    .startsWith("the new member does not answer at " + absent.address() + " (cannot connect"));
 
             assertThat(stores.leader().status().members()).hasSize(3);
+        }
+    }
+
+    @Test
+    void a_running_member_under_a_second_name_is_refused(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2).startAll()) {
+            int port = stores.members().get(1).port();
+
+            Eventually.asserted(() -> assertThat(why(stores.get("n0")
+                            .add(new Member("twice", "localhost", port))
+                            .join()))
+                    .startsWith("the member at localhost:" + port + " is n1, not twice"));
+
+            assertThat(stores.leader().status().members()).hasSize(2);
+        }
+    }
+
+    @Test
+    void a_node_with_a_log_of_its_own_is_refused_and_keeps_its_entries(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2)) {
+            for (String id : List.of("n0", "n1")) {
+                Stores.committed(stores.start(id, List.of()), Stores.register("at-" + id));
+            }
+            stores.stopAll();
+            stores.startAll();
+            Stores.await(() -> stores.all().stream()
+                    .allMatch(store -> store.status().group().identity().isPresent()));
+
+            assertThat(why(stores.get("n0").add(stores.members().get(1)).join()))
+                    .startsWith("n1 has a log of its own (n1 and n0 belong to groups that were formed separately)");
+
+            assertThat(stores.get("n0").status().members()).hasSize(1);
+            assertThat(stores.get("n1").copy().entries())
+                    .extracting(entry -> entry.key().id())
+                    .containsExactly("at-n1");
+        }
+    }
+
+    @Test
+    void a_node_whose_own_log_has_no_identity_is_refused(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2)) {
+            // A node without other members writes no identity, like a member of an older release.
+            for (Member member : stores.members()) {
+                Stores.committed(stores.start(member.id(), List.of(member)), Stores.register("at-" + member.id()));
+            }
+
+            assertThat(why(stores.get("n0").add(stores.members().get(1)).join()))
+                    .startsWith("n1 has a log of its own (n1 and n0 have applied different writes)");
         }
     }
 

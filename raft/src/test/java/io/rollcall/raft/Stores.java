@@ -277,6 +277,10 @@ final class Stores implements AutoCloseable {
 
     @Override
     public void close() {
+        stopAll();
+    }
+
+    void stopAll() {
         // In parallel, because each store takes a second to close.
         List<Thread> closing =
                 running.values().stream().map(store -> new Thread(store::close)).toList();

@@ -29,6 +29,10 @@ public final class EntryTable {
     private final Sessions sessions = new Sessions();
     private final List<AppliedListener> listeners = new ArrayList<>();
     private volatile long seq;
+    /** Sum of the entries' checksums, so that a change costs no more than its entry. */
+    private long checksums;
+
+    private volatile TableDigest digest = TableDigest.EMPTY;
 
     /**
      * Applies a batch and notifies the listeners. If the batch was applied before, the results are those of that time,
@@ -48,6 +52,7 @@ public final class EntryTable {
             results.add(apply(command, batch.at(), changes));
         }
         sessions.remember(batch.id(), results);
+        updateDigest();
         recent.addAll(changes);
         while (recent.size() > RECENT) {
             recent.removeFirst();
@@ -90,6 +95,7 @@ public final class EntryTable {
         } else {
             return new ProposeResult.Committed(after.version(), seq); // The entry has the requested state already.
         }
+        checksums += checksum(after) - checksum(before);
         seq = next;
         changes.add(new Applied(next, command.key(), after, command instanceof Command.Release ? before : null));
         return new ProposeResult.Committed(next, next);
@@ -100,6 +106,14 @@ public final class EntryTable {
         return before == null
                 ? new PersistentEntry(command.key(), instance, null, version, at, at)
                 : before.withInstance(instance, version, at);
+    }
+
+    private static long checksum(@Nullable PersistentEntry entry) {
+        return entry == null ? 0 : TableDigest.checksum(entry);
+    }
+
+    private void updateDigest() {
+        digest = new TableDigest(checksums + seq, sessions.lastBatches());
     }
 
     /** A failure is only logged, because the log must go on and the other listeners must receive the change. */
@@ -123,6 +137,10 @@ public final class EntryTable {
         return seq;
     }
 
+    public TableDigest digest() {
+        return digest;
+    }
+
     public synchronized StoreCopy copy() {
         return new StoreCopy(seq, List.copyOf(entries.values()), sessions.copy());
     }
@@ -133,6 +151,8 @@ public final class EntryTable {
         sessions.replace(copy.sessions());
         recent.clear();
         seq = copy.seq();
+        checksums = copy.entries().stream().mapToLong(TableDigest::checksum).sum();
+        updateDigest();
         listeners.forEach(listener -> call(() -> listener.replaced(copy)));
     }
 

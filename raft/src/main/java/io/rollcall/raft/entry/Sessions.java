@@ -36,6 +36,10 @@ final class Sessions {
         }
     }
 
+    List<BatchId> lastBatches() {
+        return byProposer.values().stream().map(Session::last).toList();
+    }
+
     List<Session> copy() {
         return List.copyOf(byProposer.values());
     }

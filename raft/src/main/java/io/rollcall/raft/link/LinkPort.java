@@ -40,7 +40,7 @@ public final class LinkPort implements Closeable {
 
     /** Answers the requests of the other members. */
     @FunctionalInterface
-    public interface Requests {
+    public interface Requests extends Reception {
         /**
          * Begins to answer a request, or handles a notice. Blocks as little as possible: the next request of this member
          * waits.
@@ -136,7 +136,8 @@ public final class LinkPort implements Closeable {
                 Tunnel.run(socket, first.read(), older.address(), serving);
             } else if (accepted instanceof Accepted.Member member) {
                 Socket from = member.socket();
-                String caller = Greeting.answer(from.getInputStream(), from.getOutputStream());
+                String caller =
+                        Greeting.answer(from.getInputStream(), from.getOutputStream(), member.version(), requests);
                 callers.greeted(socket, caller);
                 socket.setSoTimeout(0);
                 try {

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,7 @@ public final class MemberLink implements Closeable {
     private final Wire wire;
     private final Executor writers;
     private final Consumer<byte[]> notices;
+    private final Supplier<byte[]> card;
 
     /** Not resolved: it is looked up at each attempt, because a member may have moved. */
     private volatile InetSocketAddress address;
@@ -60,15 +62,24 @@ public final class MemberLink implements Closeable {
      * @param name id of the other member
      * @param writers runs writes that may block
      * @param notices receives what the other member sends unasked, on the thread that reads
+     * @param card returns what the greeting says about this member, for the {@link Reception} of the other one
      */
     public MemberLink(
-            String self, String name, String host, int port, Wire wire, Executor writers, Consumer<byte[]> notices) {
+            String self,
+            String name,
+            String host,
+            int port,
+            Wire wire,
+            Executor writers,
+            Consumer<byte[]> notices,
+            Supplier<byte[]> card) {
         this.self = self;
         this.name = name;
         this.address = InetSocketAddress.createUnresolved(host, port);
         this.wire = wire;
         this.writers = writers;
         this.notices = notices;
+        this.card = card;
     }
 
     /** A connection after its greeting, and the requests that wait for an answer. */
@@ -279,7 +290,7 @@ public final class MemberLink implements Closeable {
             socket.connect(resolved(to), CONNECT_MILLIS);
             socket.setSoTimeout(GREETING_MILLIS);
             Socket called = wire.call(socket, to.getHostString(), to.getPort());
-            Greeting.call(called.getInputStream(), called.getOutputStream(), self);
+            Greeting.call(called.getInputStream(), called.getOutputStream(), self, name, card.get());
             socket.setSoTimeout(0);
             return new Connection(called, socket, writers);
         } catch (IOException | RuntimeException failed) {

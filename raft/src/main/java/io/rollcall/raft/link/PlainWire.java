@@ -19,7 +19,7 @@ public final class PlainWire implements Wire {
     public Accepted accept(Socket accepted) throws IOException {
         byte[] first = accepted.getInputStream().readNBytes(Greeting.LENGTH);
         if (Greeting.isGreeting(first)) {
-            return new Accepted.Member(accepted);
+            return new Accepted.Member(accepted, Greeting.version(first));
         }
         if (Arrays.equals(first, HTTP2)) {
             return new Accepted.Older(first);

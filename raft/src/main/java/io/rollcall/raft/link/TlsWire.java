@@ -69,10 +69,11 @@ public final class TlsWire implements Wire {
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);
         socket.startHandshake();
-        if (!Greeting.isGreeting(socket.getInputStream().readNBytes(Greeting.LENGTH))) {
+        byte[] first = socket.getInputStream().readNBytes(Greeting.LENGTH);
+        if (!Greeting.isGreeting(first)) {
             throw new IOException("a connection that is not from a member");
         }
-        return new Accepted.Member(socket);
+        return new Accepted.Member(socket, Greeting.version(first));
     }
 
     private static SSLParameters parameters(SSLSocket socket, String... protocols) {

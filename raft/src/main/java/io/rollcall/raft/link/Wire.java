@@ -13,8 +13,8 @@ public sealed interface Wire permits PlainWire, TlsWire {
 
     /** An accepted connection. */
     sealed interface Accepted {
-        /** A member of this release. Its greeting comes next. */
-        record Member(Socket socket) implements Accepted {}
+        /** A member that speaks this protocol up to {@code version}. The rest of its greeting comes next. */
+        record Member(Socket socket, int version) implements Accepted {}
 
         /** A member that speaks gRPC, with the bytes that were read from its connection. */
         @SuppressWarnings("ArrayRecordComponent") // never compared

@@ -54,7 +54,7 @@ class LinkPortTest {
         LinkPort port = members.port(Members.ECHO);
         MemberLink other = members.link(port.number());
         Socket socket = members.connect(port.number());
-        Greeting.call(socket.getInputStream(), socket.getOutputStream(), "n3");
+        Greeting.call(socket.getInputStream(), socket.getOutputStream(), "n3", "n2", new byte[0]);
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(Connection.HEADER).putInt(length).array());
         assertClosed(socket);

@@ -154,7 +154,7 @@ class MemberLinkTest {
             CompletableFuture<Void> opened = link.open();
             Socket accepted = members.closing(silent.accept());
             accepted.getInputStream().readNBytes(Greeting.LENGTH);
-            Greeting.answer(accepted.getInputStream(), accepted.getOutputStream());
+            Members.answerGreeting(accepted);
             opened.get(1, TimeUnit.MINUTES);
 
             // Much more than the operating system keeps for both sockets.
@@ -187,7 +187,7 @@ class MemberLinkTest {
                 older.setSoTimeout(200);
                 try (Socket newer = older.accept()) {
                     newer.getInputStream().readNBytes(Greeting.LENGTH);
-                    Greeting.answer(newer.getInputStream(), newer.getOutputStream());
+                    Members.answerGreeting(newer);
                     Eventually.until(link::isOpen);
                     return true;
                 } catch (IOException none) {

@@ -42,7 +42,7 @@ final class Members implements AutoCloseable {
     }
 
     MemberLink link(Wire wire, int port) {
-        return closing(new MemberLink("n1", "n2", "127.0.0.1", port, wire, writers, notices::add));
+        return closing(new MemberLink("n1", "n2", "127.0.0.1", port, wire, writers, notices::add, () -> new byte[0]));
     }
 
     MemberLink link(int port) {
@@ -60,8 +60,13 @@ final class Members implements AutoCloseable {
     /** Connects as the member {@code id}, and leaves it to the test to read and write. */
     Connection greet(int port, String id) throws IOException {
         Socket socket = connect(port);
-        Greeting.call(socket.getInputStream(), socket.getOutputStream(), id);
+        Greeting.call(socket.getInputStream(), socket.getOutputStream(), id, "n2", new byte[0]);
         return new Connection(socket, socket, writers);
+    }
+
+    /** Answers the rest of a greeting as a member that knows only version 1. */
+    static void answerGreeting(Socket caller) throws IOException {
+        Greeting.answer(caller.getInputStream(), caller.getOutputStream(), 1, new Reception() {});
     }
 
     static InetSocketAddress loopback(int port) {

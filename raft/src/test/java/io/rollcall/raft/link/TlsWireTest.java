@@ -121,7 +121,7 @@ class TlsWireTest {
             CompletableFuture<Void> opened = link.open();
             Socket accepted = members.closing(silent.accept());
             Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
-            Greeting.answer(secured.getInputStream(), secured.getOutputStream());
+            Members.answerGreeting(secured);
             opened.get(1, TimeUnit.MINUTES);
             CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
             link.close();

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rollcall.raft.agreement;
+
+import org.jspecify.annotations.NullMarked;
