@@ -14,9 +14,9 @@ import java.util.function.Supplier;
  */
 final class LostLeader {
     /** A process that ends closes its connections and its port one after the other. */
-    private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
+    static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
 
-    private static final int PROBES = 10;
+    static final int PROBES = 10;
 
     private final Loop loop;
     private final Supplier<Optional<Engine>> engine;

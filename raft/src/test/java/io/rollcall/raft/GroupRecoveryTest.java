@@ -85,6 +85,26 @@ class GroupRecoveryTest {
     }
 
     @Test
+    void the_new_files_are_forced_before_they_replace_the_old_ones() throws Throwable {
+        try (Stores stores = new Stores(directory, 1)) {
+            eventually(stores.start("n0"), Stores.register("x"));
+            stores.stop("n0");
+
+            List<String> forced = ForcedFiles.by(stores.directory("n0"), () -> recover(stores, "n0", List.of()));
+
+            String group = GroupRecovery.UNFINISHED + "/raft/" + RaftSettings.groupId("recovered");
+            assertThat(forced)
+                    .containsSubsequence(
+                            group + "/current/raft-meta.conf",
+                            "old/" + MemberFile.NAME,
+                            "old",
+                            "",
+                            GroupRecovery.UNFINISHED)
+                    .contains(group, group + "/sm");
+        }
+    }
+
+    @Test
     void the_lost_members_come_back_and_do_not_disturb_the_new_group() throws IOException {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             register(stores, 3);

@@ -124,6 +124,22 @@ class LoneStoreTest {
     }
 
     @Test
+    void a_snapshot_shortens_the_log_while_nobody_writes() throws Exception {
+        try (Stores stores = new Stores(directory)) {
+            committed(stores.start("a"), register("before"));
+            // A new term begins a new file.
+            stores.stop("a");
+            RaftStore store = stores.start("a");
+            Stores.fill(store, "i", 12);
+            assertThat(Stores.files(directory, "log_0-.*")).hasSize(1);
+
+            store.snapshot().join();
+
+            await(() -> Stores.files(directory, "log_0-.*").isEmpty());
+        }
+    }
+
+    @Test
     void a_snapshot_is_taken_after_a_log_of_16_mebibytes_or_half_the_size_of_the_last_one() {
         String large = "x".repeat(250 * 1024);
         try (Stores stores = new Stores(directory)) {

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.raft.StoreStatus.Role;
 import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.testkit.ManualLoop;
+import io.rollcall.testkit.TcpProxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +44,50 @@ class LostLeaderTest {
             RaftStore next = stores.leader();
             assertThat(committed(next, register("after")).seq()).isEqualTo(3);
         }
+    }
+
+    @Test
+    void a_leader_whose_port_refuses_only_one_follower_goes_on() {
+        List<Member> members = stores.members();
+        TcpProxy firewall = new TcpProxy(members.get(0).port());
+        try (stores;
+                firewall;
+                TcpProxy toFollower = new TcpProxy(members.get(1).port())) {
+            stores.election(NEVER).start("n1", List.of(behind(firewall, "n0"), members.get(1), members.get(2)));
+            stores.start("n2");
+            stores.election(Duration.ofSeconds(2))
+                    .start("n0", List.of(members.get(0), behind(toFollower, "n1"), members.get(2)));
+            committed(stores.leader(), register("before"));
+            stores.all().forEach(store -> Stores.awaitSeq(store, 1));
+            RaftStore follower = stores.get("n1");
+            long term = follower.status().term();
+            Leadership followed =
+                    Leadership.followedBy(follower.engine().orElseThrow()).orElseThrow();
+            EngineClient client = followed.running().client();
+            firewall.close();
+            toFollower.cut();
+            Stores.await(() -> client.isGone(followed.leader()));
+
+            ManualLoop loop = new ManualLoop();
+            new LostLeader(loop, follower::engine).disconnected("n0");
+            for (int probe = 1; probe < LostLeader.PROBES; probe++) {
+                Stores.await(() -> {
+                    loop.settle();
+                    return loop.waiting() == 1;
+                });
+                loop.advance(LostLeader.PROBE_INTERVAL);
+            }
+
+            assertThat(client.hasLost(RaftPeerId.valueOf("n2"), followed.leader())
+                            .join())
+                    .isFalse();
+            committed(stores.get("n2"), register("after"));
+            assertThat(stores.all()).allMatch(store -> store.status().term() == term);
+        }
+    }
+
+    private static Member behind(TcpProxy proxy, String id) {
+        return new Member(id, "127.0.0.1", proxy.port());
     }
 
     @Test

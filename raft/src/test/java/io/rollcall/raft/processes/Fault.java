@@ -8,6 +8,13 @@ enum Fault {
     PAUSE_LEADER(true),
     KILL_LEADER(true),
     KILL_ALL(true),
+    /** Kills all members. Their disks lose what was not forced. */
+    LOSE_POWER(true),
+    /**
+     * Cuts one follower off while the disk of the other one hangs. That one and the leader then lose power, and the
+     * followers elect the next leader.
+     */
+    HANG_DISK(true),
     /**
      * Separates the member from the others by links that refuse connections or drop data. Its clients still reach it.
      */

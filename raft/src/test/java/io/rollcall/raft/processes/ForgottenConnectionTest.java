@@ -6,8 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The engine sends heartbeats and log entries over separate connections. If a firewall drops only the connection for
- * entries, all members look healthy, but nothing is committed.
+ * A firewall may drop a connection without an error to either side. The leader must then open another one.
  */
 @Tag("waiting")
 class ForgottenConnectionTest {

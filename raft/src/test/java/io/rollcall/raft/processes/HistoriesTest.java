@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Histories of a register are linearizable in spite of losses, pauses and partitions, and the check finds stale reads
+ * Histories of a register are linearizable in spite of losses, pauses, partitions and faulty disks, and the check finds stale reads
  * that a test provokes. {@code -Dhistories=200} sets the number of histories, {@code -Dseed=4711} the first seed.
  */
 @Tag("histories")
@@ -44,8 +44,8 @@ class HistoriesTest {
     private static final long SEED = Long.getLong("seed", 1);
     private static final int MANY = 10;
     private static final int READS = 8;
-    private static final List<Fault> ANY =
-            List.of(Fault.PAUSE_LEADER, Fault.CUT_LEADER, Fault.KILL_LEADER, Fault.KILL_ALL);
+    private static final List<Fault> ANY = List.of(
+            Fault.PAUSE_LEADER, Fault.CUT_LEADER, Fault.KILL_LEADER, Fault.KILL_ALL, Fault.LOSE_POWER, Fault.HANG_DISK);
 
     private final Processes processes;
     private final ExecutorService asking = Executors.newFixedThreadPool(READS);
@@ -106,6 +106,12 @@ class HistoriesTest {
                 faults,
                 slowest,
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
+    }
+
+    @Test
+    void no_write_is_acknowledged_that_only_one_disk_has() throws Exception {
+        processes.answerReads(Reads.BY_BARRIER);
+        requireExplained(new HistoryRun(processes, SEED + HISTORIES, List.of(Fault.HANG_DISK)).run());
     }
 
     private static void requireExplained(Result result) throws IOException {

@@ -186,6 +186,12 @@ final class HistoryRun {
                 processes.killAll();
                 processes.startMissing();
             }
+            case LOSE_POWER -> {
+                processes.killAll();
+                processes.losePower(processes.ids());
+                processes.startMissing();
+            }
+            case HANG_DISK -> hangDisk(leader, others);
         }
         trickle(50, () -> hasLeader(processes.ids()));
         trickle(20, () -> recording.firstChangeAfter(struck).isPresent());
@@ -193,6 +199,26 @@ final class HistoryRun {
                 TimeUnit.NANOSECONDS.toMillis(recording.firstChangeAfter(struck).orElseThrow() - struck);
         nextChangeMillis.merge(fault, took, Math::max);
         trickle(20, this::areAllRunning);
+    }
+
+    private void hangDisk(String leader, List<String> followers) {
+        int choice = random.nextInt(2);
+        String hanging = followers.get(choice);
+        processes.disturb(followers.get(1 - choice), TcpProxy::cut);
+        processes.hangDisk(hanging);
+        // Each new connection makes the leader repeat the entries that the follower has only in its memory.
+        for (int i = 0; i < 3; i++) {
+            goOnWithoutIt();
+            processes.link(leader, hanging).reset();
+        }
+        goOnWithoutIt();
+        processes.kill(leader);
+        processes.kill(hanging);
+        processes.losePower(List.of(leader, hanging));
+        processes.heal();
+        processes.start(hanging);
+        trickle(100, () -> hasLeader(followers));
+        processes.startMissing();
     }
 
     /** Lets the clients go on, so that they ask the isolated member for values that have changed meanwhile. */

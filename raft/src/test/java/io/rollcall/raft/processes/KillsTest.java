@@ -3,6 +3,7 @@ package io.rollcall.raft.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.raft.processes.Processes.Status;
+import io.rollcall.testkit.TcpProxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills all members at random moments while clients write. After each restart, all acknowledged writes are present and
+ * Kills all members at random moments while clients write. Mostly their disks lose what was not forced, and in every third
+ * round the disks of both followers hang before. After each restart, all acknowledged writes are present and
  * no entry is damaged. {@code -Dkills=50} sets the number of rounds.
  */
 @Tag("kills")
@@ -35,6 +37,7 @@ class KillsTest {
     private final Processes processes;
     private final List<KeyWriter> writers;
     private long slowestMillis;
+    private int lostFiles;
 
     KillsTest(@TempDir Path directory) {
         processes = new Processes(directory);
@@ -54,7 +57,14 @@ class KillsTest {
                 long before = acknowledged();
                 Processes.await().until(() -> acknowledged() > before);
                 rest(random.nextInt(1_500));
+                boolean hangs = i % 3 == 0;
+                if (hangs) {
+                    hangFollowers();
+                }
                 killAll();
+                if (hangs || random.nextInt(4) > 0) {
+                    lostFiles += processes.losePower(processes.ids());
+                }
                 if (random.nextInt(4) == 0) {
                     processes.startMissing();
                     rest(random.nextInt(3_000));
@@ -72,6 +82,7 @@ class KillsTest {
                 thread.join();
             }
         }
+        assertThat(lostFiles).as("files that lost what was not forced").isPositive();
         System.out.printf(
                 "%d kills of all members, seed %d: %d writes acknowledged and none lost, %d of unknown outcome; slowest"
                         + " from the start of the processes until all answer: %d ms%n",
@@ -91,6 +102,17 @@ class KillsTest {
         for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
+    }
+
+    /** The new connections make the leader repeat the entries that the followers have only in their memory. */
+    private void hangFollowers() {
+        String leader = processes.leader();
+        processes.idsBut(leader).forEach(processes::hangDisk);
+        for (int i = 0; i < 3; i++) {
+            rest(300);
+            processes.disturb(leader, TcpProxy::reset);
+        }
+        rest(300);
     }
 
     /** Kills all members at the same moment or one after the other. */

@@ -1,6 +1,7 @@
 package io.rollcall.raft.processes;
 
 import io.rollcall.raft.processes.StoreProcess.Reads;
+import io.rollcall.raft.processes.disk.FaultyDisk;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestProcess;
@@ -149,6 +150,7 @@ final class Processes implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(TestProcess.javaHome("java"));
         command.addAll(JVM_FLAGS);
+        command.addAll(FaultyDisk.flags(directory.resolve(id)));
         command.addAll(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -263,6 +265,24 @@ final class Processes implements AutoCloseable {
     void killAll() {
         running.values().forEach(one -> ProcessHandle.of(one.process.pid()).ifPresent(ProcessHandle::destroyForcibly));
         List.copyOf(running.keySet()).forEach(this::kill);
+    }
+
+    /** From now until its end, the member's disk finishes no forced write. */
+    void hangDisk(String id) {
+        awaitDone(id, "hang-disk");
+    }
+
+    /** Takes from members that were killed what they have not forced, and returns the number of such files. */
+    int losePower(List<String> killed) {
+        try {
+            int files = 0;
+            for (String id : killed) {
+                files += FaultyDisk.losePower(directory.resolve(id));
+            }
+            return files;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     /** Sends the signal STOP or CONT to a member. */

@@ -13,6 +13,7 @@ import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.processes.disk.FaultyDisk;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -109,6 +110,10 @@ final class StoreProcess {
             case "read" -> read(words[2]);
             case "reads" -> {
                 reads = Reads.valueOf(words[2]);
+                yield CompletableFuture.completedFuture("done");
+            }
+            case "hang-disk" -> {
+                FaultyDisk.hang();
                 yield CompletableFuture.completedFuture("done");
             }
             case "status" -> CompletableFuture.completedFuture(status());
