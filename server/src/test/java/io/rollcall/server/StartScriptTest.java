@@ -203,6 +203,15 @@ class StartScriptTest {
     }
 
     @Test
+    void init_is_told_the_path_of_the_script_or_its_name_if_the_shell_finds_it() throws Exception {
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+
+        assertThat(started("17.0.15", Map.of(), "init")).contains("-Drollcall.launcher=" + script);
+        assertThat(started("17.0.15", Map.of("PATH", folder + ":" + System.getenv("PATH")), "init"))
+                .contains("-Drollcall.launcher=rollcall");
+    }
+
+    @Test
     void other_users_cannot_read_what_the_node_writes() throws Exception {
         assertThat(started("17.0.15", Map.of())).contains("umask 0027");
     }

@@ -92,7 +92,7 @@ public final class Commands {
                 serve,
                 new DemoCommand(environment),
                 new DemoNodeCommand(environment),
-                new InitCommand(),
+                new InitCommand(environment),
                 new AccessCommand(),
                 new ConfigCommand(environment),
                 new DoctorCommand(environment),

@@ -1,5 +1,9 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.setup.Launcher;
+import io.rollcall.server.setup.Addition;
+import java.util.Optional;
+import java.util.Map;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import io.rollcall.server.setup.Instructions;
@@ -19,9 +23,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
 
 /** {@code rollcall init}: writes certificates, secrets and configuration of secured nodes. */
-record InitCommand() implements Command {
+record InitCommand(Map<String, String> environment) implements Command {
     private static final String FOLDER = "--folder";
     private static final String RENEW = "--renew";
+    private static final String ADD = "--add";
 
     @Override
     public CommandSpec spec() {
@@ -30,7 +35,8 @@ record InitCommand() implements Command {
                         "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.",
                         "Examples: init a=registry.example.org,10.0.0.5",
                         "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
-                        "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763")
+                        "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
+ "          init --add d=10.0.0.8")
                 .addPositional(PositionalParamSpec.builder()
                         .index("0..*")
                         .arity("0..*")
@@ -42,21 +48,28 @@ record InitCommand() implements Command {
                                         + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
                         .build())
                 .addOption(Options.text(FOLDER, "FOLDER", "The folder to create. Default secured."))
+ .addOption(Options.flag(ADD, "Writes the folders of further nodes for the cluster in FOLDER, and prints how they join."))
                 .addOption(Options.flag(
                         RENEW,
                         "Writes new keys and certificates, signed by the authority in FOLDER, for all of its nodes or"
-                                + " for those that are named. Nothing else changes."));
+                                + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
     }
 
     @Override
     public int run(ParseResult parsed, Console console) {
         List<String> nodes = parsed.matchedPositionalValue(0, List.of());
         Path folder = Path.of(parsed.matchedOptionValue(FOLDER, "secured"));
+        Instructions instructions = new Instructions(folder, Launcher.of(System.getProperties(), environment));
+        if (parsed.hasMatchedOption(RENEW) && parsed.hasMatchedOption(ADD)) {
+            throw new CommandFailedException("use either " + ADD + " or " + RENEW);
+        }
         try {
             if (parsed.hasMatchedOption(RENEW)) {
-                renew(folder, nodes, console);
+                renew(Renewal.plan(folder, nodes), instructions, console);
+            } else if (parsed.hasMatchedOption(ADD)) {
+                add(Addition.plan(folder, nodes), instructions, console);
             } else {
-                create(folder, Plan.parse(nodes), console);
+                create(Plan.parse(nodes), instructions, console);
             }
             return 0;
         } catch (IllegalArgumentException wrong) {
@@ -66,18 +79,22 @@ record InitCommand() implements Command {
         }
     }
 
-    private static void create(Path folder, Plan plan, Console console) throws IOException {
-        try (NewFolder made = newFolder(folder)) {
+    private static void create(Plan plan, Instructions instructions, Console console) throws IOException {
+        try (NewFolder made = newFolder(instructions.folder())) {
             console.err().println("Creating keys and certificates ...");
             Setup.Secrets secrets = new Setup(new SecureRandom()).create(plan, made);
-            Instructions.lines(plan, folder, secrets, System.getProperty("java.class.path"))
-                    .forEach(console.out()::println);
+            instructions.afterSetup(plan, secrets).forEach(console.out()::println);
         }
     }
 
-    private static void renew(Path folder, List<String> nodes, Console console) throws IOException {
-        Renewal renewal = Renewal.plan(folder, nodes);
-        RenewalFolders renewals = new RenewalFolders(folder);
+    private static void add(Addition addition, Instructions instructions, Console console) throws IOException {
+        console.err().println("Creating keys and certificates ...");
+        addition.write(InitCommand::newFolder);
+        instructions.afterAddition(addition).forEach(console.out()::println);
+    }
+
+    private static void renew(Renewal renewal, Instructions instructions, Console console) throws IOException {
+        RenewalFolders renewals = new RenewalFolders(renewal.folder());
         Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {
             renewal.write(made);
@@ -87,6 +104,11 @@ record InitCommand() implements Command {
             console.out()
                     .println("Copy the files of each node in " + target
                             + " over those in its folder. A running node reads them within 10 s.");
+        }
+        Optional<Addition> addition = renewal.addition();
+        if (addition.isPresent()) {
+            console.out().println("A new node has a complete folder of its own, and joins in four steps.");
+            add(addition.get(), instructions, console);
         }
     }
 

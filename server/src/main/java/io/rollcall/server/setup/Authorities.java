@@ -43,6 +43,10 @@ record Authorities(Authority https, Optional<Authority> raft) {
                 Files.exists(raft) ? Optional.of(new Authority(keytool, Files.readAllBytes(raft))) : Optional.empty());
     }
 
+    static boolean areForCluster(Path folder) {
+        return Files.exists(folder.resolve(RAFT_FILE));
+    }
+
     void save(NewFolder folder) throws IOException {
         folder.write(HTTPS_FILE, https.store());
         if (raft.isPresent()) {

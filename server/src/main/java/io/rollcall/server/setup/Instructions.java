@@ -1,27 +1,25 @@
 package io.rollcall.server.setup;
 
-import java.io.File;
+import io.rollcall.server.config.CommandVariable;
+import io.rollcall.server.config.Keys;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What remains to be done after {@link Setup#create}, as text for a terminal. */
-public final class Instructions {
-    private static final String OPTIONS = " --config " + NodeConfig.FILE;
+/**
+ * What remains to be done after {@code init}, as text for a terminal. The commands work in any folder.
+ *
+ * @param folder the one that {@link Setup#create} has written
+ */
+public record Instructions(Path folder, Launcher launcher) {
+    private static final String CREDENTIALS = Setup.Secrets.ADMIN_NAME + ".credentials";
 
-    private Instructions() {}
-
-    /**
-     * Returns the instructions.
-     *
-     * @param classPath of this process; the program's jar if it was started with {@code java -jar}
-     */
-    public static List<String> lines(Plan plan, Path folder, Setup.Secrets secrets, String classPath) {
+    public List<String> afterSetup(Plan plan, Setup.Secrets secrets) {
         List<String> lines = new ArrayList<>();
         lines.add("Only new certificates need " + folder.resolve(Authorities.FOLDER)
                 + ": keep it where no node and no client can read it.");
         lines.add("");
-        lines.addAll(start(plan, folder, classPath));
+        lines.addAll(start(plan, plan.nodes()));
         lines.add("");
         lines.add("The registry's page asks for a name and a password:");
         lines.add("  " + plan.nodes().get(0).url() + "/   " + Setup.Secrets.ADMIN_NAME + "   " + secrets.admin());
@@ -36,37 +34,70 @@ public final class Instructions {
         lines.add("eureka.client.tls.trust-store=file:" + Setup.TRUST_STORE);
         lines.add("eureka.client.tls.trust-store-password=" + Setup.TRUST_STORE_PASSWORD);
         lines.add("");
-        lines.add("No file contains these two secrets. If one is lost, rollcall access add makes another.");
+        lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
+        lines.add("");
+        lines.add("For commands, store the password in a file, and set three variables:");
+        lines.add("  (umask 077 && echo " + Setup.Secrets.ADMIN_NAME + ":" + secrets.admin() + " > " + path(CREDENTIALS) + ")");
+        lines.addAll(variables(plan));
+        lines.add("  " + launcher.words() + " status");
         return lines;
     }
 
-    private static List<String> start(Plan plan, Path folder, String classPath) {
-        boolean here = !plan.isCluster() || plan.nodes().get(0).isLoopback();
-        if (!here) {
-            return List.of(
-                    "Copy the folder of each node to its machine, and start the node in it:",
-                    "  java -jar rollcall.jar" + OPTIONS);
+    public List<String> afterAddition(Addition addition) {
+        List<String> lines = new ArrayList<>();
+        String shared = String.join(" and ", Addition.SHARED);
+        lines.add(addition.source()
+                .map(source -> "1. The files " + shared + " are copies of those in " + source
+                        + ". If the running nodes have newer ones, replace them.")
+                .orElse("1. Copy the files " + shared + " from a running node into each new folder in " + folder + "."));
+        lines.add("");
+        lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of " + NodeConfig.FILE + " and restart the node.");
+        lines.add("   Go on to the next one when it is ready:");
+        lines.add("");
+        lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
+        lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.all().each(PlannedNode::raftMember));
+        lines.add("");
+        List<String> start = start(addition.all(), addition.added());
+        lines.add("3. " + start.get(0));
+        lines.addAll(start.subList(1, start.size()));
+        lines.add("");
+        lines.add("4. Add it to the Raft group. " + CREDENTIALS + " has the line NAME:SECRET of an admin:");
+        lines.addAll(variables(addition.before()));
+        for (PlannedNode node : addition.added()) {
+            lines.add("  " + launcher.words() + " raft add " + Launcher.quoted(node.raftMember()));
         }
-        List<String> lines = new ArrayList<>(List.of(plan.isCluster() ? "Start the nodes:" : "Start the node:"));
-        for (PlannedNode node : plan.nodes()) {
-            Path own = folder.resolve(node.name());
-            String command = "cd " + quoted(own) + " && " + program(own, classPath) + OPTIONS;
+        return lines;
+    }
+
+    private List<String> start(Plan plan, List<PlannedNode> nodes) {
+        String serve = launcher.words() + " --config " + NodeConfig.FILE;
+        if (plan.isCluster() && !plan.nodes().get(0).isLoopback()) {
+            List<String> folders = nodes.stream().map(node -> folder.resolve(node.name()).toString()).toList();
+            return List.of(
+                    "Install Rollcall at each machine as it is here, copy the node's folder (" + String.join(", ", folders)
+                            + ") to it, and start the node in that folder:",
+                    "  " + serve);
+        }
+        List<String> lines = new ArrayList<>(List.of(nodes.size() > 1 ? "Start the nodes:" : "Start the node:"));
+        for (PlannedNode node : nodes) {
+            String command = "cd " + path(node.name()) + " && " + serve;
             lines.add(plan.isCluster() ? "  (" + command + ") &" : "  " + command);
         }
         return lines;
     }
 
-    /** Returns the command that starts this program in a folder. */
-    private static String program(Path folder, String classPath) {
-        if (!classPath.endsWith(".jar") || classPath.contains(File.pathSeparator)) {
-            return "rollcall";
-        }
-        Path jar = Path.of(classPath).toAbsolutePath().normalize();
-        return "java -jar " + quoted(folder.toAbsolutePath().normalize().relativize(jar));
+    private List<String> variables(Plan plan) {
+        return List.of(
+                export(CommandVariable.AT, Launcher.quoted(plan.each(PlannedNode::url))),
+                export(CommandVariable.TRUSTED_FILE, path(Setup.CLIENTS + "/" + NodeConfig.TRUSTED)),
+                export(CommandVariable.CREDENTIALS_FILE, path(CREDENTIALS)));
     }
 
-    private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[\\w./\\\\:+-]+") ? text : "'" + text + "'";
+    private static String export(CommandVariable variable, String value) {
+        return "  export " + variable.variable() + "=" + value;
+    }
+
+    private String path(String file) {
+        return Launcher.absolute(folder.resolve(file));
     }
 }

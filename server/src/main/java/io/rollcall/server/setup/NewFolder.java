@@ -30,10 +30,8 @@ public final class NewFolder implements AutoCloseable {
      * @throws CommandFailedException if the target exists or cannot be created
      */
     public static NewFolder at(Path target) {
+        requireFree(target);
         Path absolute = target.toAbsolutePath().normalize();
-        if (Files.exists(absolute, LinkOption.NOFOLLOW_LINKS)) {
-            throw new CommandFailedException(target + " exists already, and nothing is overwritten");
-        }
         Path parent = absolute.resolveSibling("");
         try {
             // On POSIX, only the owner can enter a temporary folder.
@@ -41,6 +39,12 @@ public final class NewFolder implements AutoCloseable {
         } catch (IOException refused) {
             throw new CommandFailedException(
                     "cannot create a folder in " + parent + ": does it exist, and may you write there?");
+        }
+    }
+
+    static void requireFree(Path target) {
+        if (Files.exists(target.toAbsolutePath().normalize(), LinkOption.NOFOLLOW_LINKS)) {
+            throw new CommandFailedException(target + " exists already, and nothing is overwritten");
         }
     }
 
@@ -80,6 +84,11 @@ public final class NewFolder implements AutoCloseable {
 
     void publish() throws IOException {
         Files.move(work, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Makes one of the folders that were written the new folder. */
+    void publishOnly(String folder) throws IOException {
+        Files.move(work.resolve(folder), target, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Deletes the files if they were not published. */

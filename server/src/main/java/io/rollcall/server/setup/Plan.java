@@ -1,5 +1,10 @@
 package io.rollcall.server.setup;
 
+import io.rollcall.server.files.TextFile;
+import io.rollcall.server.files.PrivateFile;
+import io.rollcall.server.console.CommandFailedException;
+import java.nio.file.Path;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,6 +19,11 @@ import java.util.stream.Collectors;
 public record Plan(List<PlannedNode> nodes) {
     /** More members of the Raft group only make its writes slower. */
     private static final int MAX_NODES = 9;
+
+    /** Lists the nodes of a folder of {@link Setup#create}. */
+    static final String FILE = Authorities.FOLDER + "/nodes";
+
+    private static final int MAX_BYTES = 1 << 20;
 
     /** @throws IllegalArgumentException if the nodes could not work together; the message says why */
     public Plan {
@@ -51,6 +61,22 @@ public record Plan(List<PlannedNode> nodes) {
         return new Plan(arguments.stream().map(PlannedNode::parse).toList());
     }
 
+    /** Reads the nodes of a folder that {@link Setup#create} has written. */
+    static Plan read(Path folder) {
+        Path file = folder.resolve(FILE);
+        try {
+            return parse(TextFile.read(file, MAX_BYTES).lines());
+        } catch (IOException unreadable) {
+            throw new CommandFailedException(file + " cannot be read (" + TextFile.reason(unreadable)
+                    + "): --folder names the folder that init has written");
+        }
+    }
+
+    /** Replaces the nodes that {@link #read} returns. */
+    void record(Path folder) throws IOException {
+        PrivateFile.replace(folder.resolve(FILE), text());
+    }
+
     /** The nodes, one a line, in the form that {@link #parse} reads. */
     String text() {
         return nodes.stream().map(node -> node.argument() + "\n").collect(Collectors.joining());
@@ -62,6 +88,10 @@ public record Plan(List<PlannedNode> nodes) {
         nodes.forEach(node -> byName.put(node.name(), node));
         changed.forEach(node -> byName.put(node.name(), node));
         return new Plan(List.copyOf(byName.values()));
+    }
+
+    boolean has(String name) {
+        return nodes.stream().anyMatch(node -> node.name().equals(name));
     }
 
     boolean isCluster() {

@@ -1,11 +1,10 @@
 package io.rollcall.server.setup;
 
-import io.rollcall.server.console.CommandFailedException;
-import io.rollcall.server.files.PrivateFile;
-import io.rollcall.server.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * New keys and certificates for nodes, signed by the authorities of {@link Setup#create}.
@@ -14,26 +13,24 @@ import java.util.List;
  * @param renewed the nodes that get certificates
  * @param all all nodes from then on
  */
-public record Renewal(Path folder, Plan renewed, Plan all) {
-    static final String NODES = Authorities.FOLDER + "/nodes";
-
-    private static final int MAX_BYTES = 1 << 20;
-
+public record Renewal(Path folder, Plan before, Plan renewed, Plan all) {
     /**
      * Reads the plan of a folder, and changes it.
      *
      * @param changed nodes that have other hosts than before, or are new; if there are none, all nodes are renewed
      */
     public static Renewal plan(Path folder, List<String> changed) {
-        Path nodes = folder.resolve(NODES);
-        try {
-            Plan before = Plan.parse(TextFile.read(nodes, MAX_BYTES).lines());
-            Plan renewed = changed.isEmpty() ? before : Plan.parse(changed);
-            return new Renewal(folder, renewed, before.with(renewed.nodes()));
-        } catch (IOException unreadable) {
-            throw new CommandFailedException(nodes + " cannot be read (" + TextFile.reason(unreadable)
-                    + "): --folder names the folder that init has written");
-        }
+        Plan before = Plan.read(folder);
+        Plan renewed = changed.isEmpty() ? before : Plan.parse(changed);
+        return new Renewal(folder, before, renewed, before.with(renewed.nodes()));
+    }
+
+    /** Returns the nodes that are new to a cluster, and so need more than certificates, unless they have folders. */
+    public Optional<Addition> addition() {
+        Addition addition = new Addition(folder, before, all);
+        boolean isNeeded = !addition.added().isEmpty()
+                && addition.added().stream().noneMatch(node -> Files.exists(folder.resolve(node.name())));
+        return isNeeded && Authorities.areForCluster(folder) ? Optional.of(addition) : Optional.empty();
     }
 
     /** Writes and publishes the files of all renewed nodes. */
@@ -43,6 +40,6 @@ public record Renewal(Path folder, Plan renewed, Plan all) {
             authorities.certify(node, target);
         }
         target.publish();
-        PrivateFile.replace(folder.resolve(NODES), all.text());
+        all.record(folder);
     }
 }

@@ -36,7 +36,7 @@ public final class Setup {
                 Authorities.create(Keytool.ofThisJava(folder.work()), hex(NUMBER_BYTES), plan.isCluster());
         authorities.save(folder);
         authorities.writeTrusted(folder);
-        folder.write(Renewal.NODES, plan.text());
+        folder.write(Plan.FILE, plan.text());
         Secrets secrets = new Secrets(GeneratedSecret.generate(random), GeneratedSecret.generate(random));
         AccessFile access = AccessFile.EMPTY
                 .with(entry(Secrets.CLIENTS_NAME, "register=*", secrets.clients))

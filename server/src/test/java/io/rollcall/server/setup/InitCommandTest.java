@@ -1,5 +1,9 @@
 package io.rollcall.server.setup;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.Properties;
+import java.util.Map;
+import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,6 +156,92 @@ class InitCommandTest {
                 .isNotEqualTo(certificate(own.resolve("a/certificate.pem")).getPublicKey());
         assertThat(own.resolve("authority/nodes")).hasContent("a=10.0.0.9:8761\n");
         assertThat(init(folder.resolve("none"), "--renew").err()).contains("--folder names the folder that init");
+    }
+
+    /** Returns a copy of the cluster's folder, which a test may change. */
+    private Path copyOfCluster() throws IOException {
+        Path copy = folder.resolve("it's secured");
+        for (Path file : in(cluster)) {
+            Files.copy(file, copy.resolve(cluster.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        return copy;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--add", "--renew"})
+    void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are(String option) throws Exception {
+        Path own = copyOfCluster();
+
+        CommandRun added = init(own, option, "d=[2001:db8::8]");
+
+        assertThat(added.code()).as(added.err()).isZero();
+        assertThat(in(own.resolve("d"))).hasSameSizeAs(in(own.resolve("a")));
+        assertThat(own.resolve("d/cluster-secret")).hasSameTextualContentAs(own.resolve("a/cluster-secret"));
+        assertThat(own.resolve("d/access")).hasSameTextualContentAs(own.resolve("a/access"));
+        assertThat(own.resolve("a/rollcall.yaml")).hasSameTextualContentAs(cluster.resolve("a/rollcall.yaml"));
+        certificate(own.resolve("d/raft-certificate.pem")).verify(certificate(own.resolve("a/raft-trusted.pem")).getPublicKey());
+        List<String> shared = Files.readAllLines(own.resolve("d/rollcall.yaml")).stream()
+                .filter(line -> line.contains("10.0.0.7") && line.contains("[2001:db8::8]"))
+                .toList();
+        assertThat(added.out().lines()).containsAll(shared).contains("  rollcall raft add 'd@[2001:db8::8]:9761'");
+        assertThat(shared).hasSize(2);
+        assertThat(init(own, "--add", "d=10.0.0.9").err()).contains("the node d exists already");
+    }
+
+    @Test
+    void without_the_folders_of_the_other_nodes_the_operator_is_told_what_to_copy() throws IOException {
+        Path own = copyOfCluster();
+        for (String node : List.of("a", "b", "c")) {
+            Files.delete(own.resolve(node + "/cluster-secret"));
+        }
+
+        assertThat(init(own, "--add", "d=10.0.0.8").out()).startsWith("1. Copy the files access and cluster-secret from a running node");
+        assertThat(own.resolve("d/cluster-secret")).doesNotExist();
+    }
+
+    @Test
+    void a_node_that_cannot_join_is_refused_before_anything_is_written() throws IOException {
+        Path own = copyOfCluster();
+        Files.createDirectory(own.resolve("e"));
+        List<Path> before = in(own);
+
+        assertThat(init(own, "--add", "d=10.0.0.7").err()).contains("c and d both use 10.0.0.7:8761");
+        assertThat(init(own, "--add", "d=10.0.0.8", "e=10.0.0.9").err()).contains("e exists already");
+        assertThat(init(own, "--add").err()).contains("name the nodes");
+        assertThat(in(own)).isEqualTo(before);
+        Files.delete(own.resolve("authority/raft.p12"));
+        assertThat(init(own, "--add", "d=10.0.0.8").err()).contains("is for a single node");
+    }
+
+    @Test
+    void printed_commands_work_in_any_folder_with_the_launcher_that_was_used() throws IOException {
+        Path own = Files.createDirectories(folder.resolve("it's secured/a")).resolveSibling("");
+        Path script = Files.writeString(folder.resolve("a launcher"), "#!/bin/sh\necho \"$* in $(basename \"$PWD\")\"\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Properties system = new Properties();
+        system.put("rollcall.launcher", script.toString());
+        List<String> commands = new Instructions(own, Launcher.of(system, Map.of()))
+                .afterSetup(Plan.parse(List.of("a=[::1]")), new Setup.Secrets("c", "-secret")).stream()
+                .filter(line -> line.startsWith("  ") && !line.startsWith("  https"))
+                .toList();
+
+        String output = TestProcess.run(Duration.ofMinutes(1), List.of("sh", "-ec",
+                String.join("\n", commands) + "\necho \"$ROLLCALL_AT\"; cat \"$ROLLCALL_CREDENTIALS_FILE\""));
+
+        assertThat(output.lines()).containsExactly("--config rollcall.yaml in a", "status in a", "https://[::1]:8761", "ops:-secret");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(own.resolve("ops.credentials")))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void a_java_that_the_shell_would_not_find_is_printed_with_its_path() {
+        Properties system = new Properties();
+        system.put("java.home", System.getProperty("java.home"));
+        system.put("java.class.path", "rollcall.jar");
+        Path bin = Path.of(System.getProperty("java.home"), "bin");
+        String jar = " -jar " + Launcher.absolute(Path.of("rollcall.jar"));
+
+        assertThat(Launcher.of(system, Map.of("PATH", bin.toString())).words()).isEqualTo("java" + jar);
+        assertThat(Launcher.of(system, Map.of("PATH", folder.toString())).words()).isEqualTo(Launcher.absolute(bin.resolve("java")) + jar);
     }
 
     @ParameterizedTest
