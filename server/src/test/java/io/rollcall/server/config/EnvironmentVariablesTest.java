@@ -26,6 +26,12 @@ class EnvironmentVariablesTest {
     }
 
     @Test
+    void the_variables_of_commands_set_nothing_and_cause_no_warning() {
+        assertThat(read(Map.of("ROLLCALL_AT", "a:1", "ROLLCALL_TRUSTED_FILE", "t", "ROLLCALL_CREDENTIALS_FILE", "c"))).isEmpty();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
     void quotes_inside_a_value_are_kept() {
         assertThat(read(Map.of("ROLLCALL_RAFT_CLUSTER", "'a' or 'b'")).get("raft.cluster"))
                 .isEqualTo(RawValue.of("'a' or 'b'", "environment variable ROLLCALL_RAFT_CLUSTER"));
