@@ -1,12 +1,10 @@
 package io.rollcall.server.command;
 
-import io.rollcall.server.setup.Launcher;
-import io.rollcall.server.setup.Addition;
-import java.util.Optional;
-import java.util.Map;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
+import io.rollcall.server.setup.Addition;
 import io.rollcall.server.setup.Instructions;
+import io.rollcall.server.setup.Launcher;
 import io.rollcall.server.setup.NewFolder;
 import io.rollcall.server.setup.Plan;
 import io.rollcall.server.setup.Renewal;
@@ -18,6 +16,8 @@ import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParseResult;
@@ -36,7 +36,7 @@ record InitCommand(Map<String, String> environment) implements Command {
                         "Examples: init a=registry.example.org,10.0.0.5",
                         "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
                         "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
- "          init --add d=10.0.0.8")
+                        "          init --add d=10.0.0.8")
                 .addPositional(PositionalParamSpec.builder()
                         .index("0..*")
                         .arity("0..*")
@@ -48,11 +48,14 @@ record InitCommand(Map<String, String> environment) implements Command {
                                         + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
                         .build())
                 .addOption(Options.text(FOLDER, "FOLDER", "The folder to create. Default secured."))
- .addOption(Options.flag(ADD, "Writes the folders of further nodes for the cluster in FOLDER, and prints how they join."))
                 .addOption(Options.flag(
-                        RENEW,
-                        "Writes new keys and certificates, signed by the authority in FOLDER, for all of its nodes or"
-                                + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
+                        ADD,
+                        "Writes the folders of further nodes for the cluster in FOLDER, and prints how they join."))
+                .addOption(
+                        Options.flag(
+                                RENEW,
+                                "Writes new keys and certificates, signed by the authority in FOLDER, for all of its nodes or"
+                                        + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
     }
 
     @Override

@@ -35,7 +35,7 @@ record InstanceClient(NodeClient node, InstanceKey key) {
         return node.find("GET", path()).isPresent();
     }
 
-    private String path() {
+    String path() {
         return "instances/" + NodeClient.path(key.app(), key.id());
     }
 

@@ -15,7 +15,7 @@ record KnownNames(NodeClient node) {
         return node.find("GET", "applications/" + NodeClient.path(app)).orElseThrow(() -> unknownApplication(app));
     }
 
-    private CommandFailedException unknownApplication(String app) {
+    CommandFailedException unknownApplication(String app) {
         JsonNode known = node.ask("GET", "applications").path("applications");
         return unknown(
                 "no instance of " + app + " is registered", app, names(known, "name"), "rollcall ls lists what is");

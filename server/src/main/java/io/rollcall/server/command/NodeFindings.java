@@ -22,7 +22,7 @@ record NodeFindings(String node, Optional<InstanceFacts> facts, String unknown, 
         JsonNode cluster = node.ask("GET", "cluster");
         Optional<InstanceFacts> facts =
                 instance.isKnown() ? Optional.of(InstanceFacts.ask(instance)) : Optional.empty();
-        JsonNode history = history(instance);
+        JsonNode history = history(node, instance.path());
         List<String> story = new ArrayList<>(
                 facts.isPresent()
                         ? InstanceStory.ofKnown(instance.key(), facts.get(), node.ask("GET", "protection"), now)
@@ -39,10 +39,10 @@ record NodeFindings(String node, Optional<InstanceFacts> facts, String unknown, 
                 story.stream().map(PrintedText::printable).toList());
     }
 
-    /** Nodes of earlier releases have no such route. */
-    private static JsonNode history(InstanceClient instance) {
+    /** Asks for the history below a path. It is missing at nodes of earlier releases. */
+    static JsonNode history(NodeClient node, String path) {
         try {
-            return instance.ask("GET", "/history");
+            return node.ask("GET", path + "/history");
         } catch (CommandFailedException failed) {
             if (failed.exitCode() == CommandFailedException.REFUSED) {
                 throw failed;

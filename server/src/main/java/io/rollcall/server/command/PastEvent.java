@@ -1,6 +1,7 @@
 package io.rollcall.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -13,14 +14,16 @@ import java.util.Optional;
 /**
  * An event of an instance that a node remembers.
  *
+ * @param id of the instance; empty if the node is too old to say
  * @param node where it happened
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the caller may not see it
  */
-record PastEvent(Instant at, String node, String event, String says, Optional<String> by, int times) {
+record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
     private static PastEvent read(JsonNode event) {
         return new PastEvent(
+                event.path("id").asText(),
                 Instant.parse(event.path("at").asText()),
                 PrintedText.printable(event.path("node").asText()),
                 event.path("event").asText(),
@@ -57,7 +60,25 @@ record PastEvent(Instant at, String node, String event, String says, Optional<St
 
     /** Returns a line with the same time as in the logs of the nodes. */
     String line() {
-        return at.truncatedTo(ChronoUnit.SECONDS) + " at " + node + ": " + withAuthor()
+        return lineBeginning("");
+    }
+
+    /** Same as {@link #line}, for a list with events of several instances. */
+    String lineWithId() {
+        return lineBeginning(PrintedText.printable(id) + " ");
+    }
+
+    void write(ObjectNode to) {
+        to.put("at", at.toString())
+                .put("node", node)
+                .put("event", event)
+                .put("says", says)
+                .put("by", by.orElse(null))
+                .put("times", times);
+    }
+
+    private String lineBeginning(String subject) {
+        return at.truncatedTo(ChronoUnit.SECONDS) + " at " + node + ": " + subject + withAuthor()
                 + (times > 1 ? " (" + times + " times)" : "");
     }
 }

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param failures why others could not be asked
  */
 record WhyReport(
-        InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures) {
+        InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures)
+        implements WhyCommand.Report {
 
     /** @param nodes at least one */
     static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
@@ -47,11 +48,13 @@ record WhyReport(
                         "See what is wrong between the nodes: rollcall cluster");
     }
 
-    boolean isListed() {
+    @Override
+    public boolean isListed() {
         return nodes.stream().anyMatch(node -> node.facts().isPresent());
     }
 
-    void print(PrintWriter out) {
+    @Override
+    public void print(PrintWriter out) {
         out.println(PrintedText.printable(key.app() + " " + key.id()) + " " + diagnosis.cause() + ".");
         if (!diagnosis.next().isEmpty()) {
             out.println(diagnosis.next());
@@ -67,7 +70,8 @@ record WhyReport(
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }
 
-    ObjectNode json() {
+    @Override
+    public ObjectNode json() {
         ObjectNode document = new ObjectMapper().createObjectNode();
         document.put("app", key.app()).put("id", key.id());
         document.put("cause", diagnosis.cause()).put("next", diagnosis.next());
@@ -80,15 +84,7 @@ record WhyReport(
             node.story().forEach(story::add);
         }
         var events = document.putArray("events");
-        for (PastEvent event : past) {
-            events.addObject()
-                    .put("at", event.at().toString())
-                    .put("node", event.node())
-                    .put("event", event.event())
-                    .put("says", event.says())
-                    .put("by", event.by().orElse(null))
-                    .put("times", event.times());
-        }
+        past.forEach(event -> event.write(events.addObject()));
         failures.forEach(document.putArray("notAsked")::add);
         return document;
     }

@@ -32,7 +32,10 @@ final class EnvironmentVariables {
         List<String> links = new ArrayList<>();
         List<String> others = new ArrayList<>();
         new TreeMap<>(environment).forEach((variable, text) -> {
-            if (!variable.startsWith(PREFIX) || variable.equals(FILE) || variable.equals(EurekaVariables.SWITCH) || CommandVariable.isOne(variable)) {
+            if (!variable.startsWith(PREFIX)
+                    || variable.equals(FILE)
+                    || variable.equals(EurekaVariables.SWITCH)
+                    || CommandVariable.isOne(variable)) {
                 return;
             }
             Key<?> key = keys.get(variable);

@@ -39,6 +39,11 @@ public enum EventType {
         };
     }
 
+    /** Whether the instance entered or left the lists, or could not enter them. */
+    boolean isComingOrGoing() {
+        return isEnd() || this == REGISTERED || this == HIDDEN || this == SHOWN;
+    }
+
     /** Whether an operator or a client decided this about the instance. It is remembered longer than other events. */
     boolean isDecision() {
         return switch (this) {

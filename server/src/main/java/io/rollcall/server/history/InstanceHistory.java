@@ -5,6 +5,7 @@ import io.rollcall.replication.record.Dot;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,12 @@ public final class InstanceHistory {
     /** The characters of key and texts that {@link #BYTES_PER_EVENT} includes. Most texts are constants. */
     private static final int USUAL_CHARACTERS = 160;
 
+    /** How many events {@link #comingsAndGoings} returns. */
+    public static final int MOST_PER_APPLICATION = 50;
+
+    /** An application takes up to 400 bytes in the index, which so adds a fifth to the memory at most. */
+    private static final int BYTES_PER_INDEXED_APPLICATION = 2_000;
+
     private static final int MOST_PER_INSTANCE = 16;
 
     private final InstantSource wall;
@@ -35,6 +42,8 @@ public final class InstanceHistory {
     private final long maxBytes;
     /** Each in the order of the last events. */
     private final Map<Shelf, Map<InstanceKey, List<InstanceEvent>>> shelves = new EnumMap<>(Shelf.class);
+
+    private final RecentInstances recent;
 
     private int size;
     private final AtomicLong bytes = new AtomicLong();
@@ -64,6 +73,7 @@ public final class InstanceHistory {
         this.wall = wall;
         this.startedAt = wall.millis();
         this.maxBytes = maxBytes;
+        this.recent = new RecentInstances(maxBytes / BYTES_PER_INDEXED_APPLICATION, MOST_PER_APPLICATION);
         for (Shelf shelf : Shelf.values()) {
             shelves.put(shelf, new LinkedHashMap<>());
         }
@@ -88,6 +98,23 @@ public final class InstanceHistory {
             }
         }
         return List.of();
+    }
+
+    /** An event, and the instance that it concerns. */
+    public record EventOf(InstanceKey key, InstanceEvent event) {}
+
+    /** Returns the newest events by which instances of an application came or went, oldest first. */
+    public List<EventOf> comingsAndGoings(String app) {
+        List<InstanceKey> keys;
+        synchronized (this) {
+            keys = recent.of(app);
+        }
+        List<EventOf> all = keys.stream()
+                .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
+                .filter(each -> each.event.type().isComingOrGoing())
+                .sorted(Comparator.comparingLong(each -> each.event.atMillis()))
+                .toList();
+        return all.subList(Math.max(0, all.size() - MOST_PER_APPLICATION), all.size());
     }
 
     synchronized int size() {
@@ -128,6 +155,9 @@ public final class InstanceHistory {
         List<InstanceEvent> now = before.isEmpty() ? List.of(event) : with(before, event);
         count(key, now, 1);
         shelf(Shelf.of(now)).put(key, now);
+        if (event.type().isComingOrGoing()) {
+            recent.add(key);
+        }
         forgetOld();
     }
 
@@ -225,6 +255,7 @@ public final class InstanceHistory {
         var instances = shelf(shelf).entrySet().iterator();
         var oldest = instances.next();
         count(oldest.getKey(), oldest.getValue(), -1);
+        recent.remove(oldest.getKey());
         instances.remove();
     }
 

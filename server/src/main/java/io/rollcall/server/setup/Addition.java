@@ -18,13 +18,18 @@ public record Addition(Path folder, Plan before, Plan all) {
     /** The files that are the same at all nodes, and that only nodes have. */
     static final List<String> SHARED = List.of(NodeConfig.ACCESS, NodeConfig.CLUSTER_SECRET);
 
-    /** @throws IllegalArgumentException unless all these nodes are new and fit to the others */
+    /**
+     * Reads the nodes of a folder, and adds these.
+     *
+     * @throws IllegalArgumentException unless all of them are new and fit to the others
+     */
     public static Addition plan(Path folder, List<String> nodes) {
         Plan before = Plan.read(folder);
         List<PlannedNode> added = Plan.parse(nodes).nodes();
         for (PlannedNode node : added) {
             if (before.has(node.name())) {
-                throw new IllegalArgumentException("the node " + node.name() + " exists already; --renew gives it new certificates");
+                throw new IllegalArgumentException(
+                        "the node " + node.name() + " exists already; --renew gives it new certificates");
             }
         }
         if (!Authorities.areForCluster(folder)) {
@@ -56,7 +61,8 @@ public record Addition(Path folder, Plan before, Plan all) {
                 Optional<Path> source = source();
                 if (source.isPresent()) {
                     for (String file : SHARED) {
-                        made.write(node.file(file), Files.readAllBytes(source.get().resolve(file)));
+                        made.write(
+                                node.file(file), Files.readAllBytes(source.get().resolve(file)));
                     }
                 }
                 made.publishOnly(node.name());

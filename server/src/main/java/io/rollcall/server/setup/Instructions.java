@@ -37,7 +37,8 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
         lines.add("");
         lines.add("For commands, store the password in a file, and set three variables:");
-        lines.add("  (umask 077 && echo " + Setup.Secrets.ADMIN_NAME + ":" + secrets.admin() + " > " + path(CREDENTIALS) + ")");
+        lines.add("  (umask 077 && echo " + Setup.Secrets.ADMIN_NAME + ":" + secrets.admin() + " > " + path(CREDENTIALS)
+                + ")");
         lines.addAll(variables(plan));
         lines.add("  " + launcher.words() + " status");
         return lines;
@@ -49,9 +50,11 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add(addition.source()
                 .map(source -> "1. The files " + shared + " are copies of those in " + source
                         + ". If the running nodes have newer ones, replace them.")
-                .orElse("1. Copy the files " + shared + " from a running node into each new folder in " + folder + "."));
+                .orElse("1. Copy the files " + shared + " from a running node into each new folder in " + folder
+                        + "."));
         lines.add("");
-        lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of " + NodeConfig.FILE + " and restart the node.");
+        lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of "
+                + NodeConfig.FILE + " and restart the node.");
         lines.add("   Go on to the next one when it is ready:");
         lines.add("");
         lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
@@ -72,10 +75,12 @@ public record Instructions(Path folder, Launcher launcher) {
     private List<String> start(Plan plan, List<PlannedNode> nodes) {
         String serve = launcher.words() + " --config " + NodeConfig.FILE;
         if (plan.isCluster() && !plan.nodes().get(0).isLoopback()) {
-            List<String> folders = nodes.stream().map(node -> folder.resolve(node.name()).toString()).toList();
+            List<String> folders = nodes.stream()
+                    .map(node -> folder.resolve(node.name()).toString())
+                    .toList();
             return List.of(
-                    "Install Rollcall at each machine as it is here, copy the node's folder (" + String.join(", ", folders)
-                            + ") to it, and start the node in that folder:",
+                    "Install Rollcall at each machine as it is here, copy the node's folder ("
+                            + String.join(", ", folders) + ") to it, and start the node in that folder:",
                     "  " + serve);
         }
         List<String> lines = new ArrayList<>(List.of(nodes.size() > 1 ? "Start the nodes:" : "Start the node:"));

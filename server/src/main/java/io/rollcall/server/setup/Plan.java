@@ -1,10 +1,10 @@
 package io.rollcall.server.setup;
 
-import io.rollcall.server.files.TextFile;
-import io.rollcall.server.files.PrivateFile;
 import io.rollcall.server.console.CommandFailedException;
-import java.nio.file.Path;
+import io.rollcall.server.files.PrivateFile;
+import io.rollcall.server.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -14,6 +14,7 @@ import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,37 @@ class WhyCommandTest {
             assertThat(lines(gone))
                     .startsWith("SHOP Bob's is not registered. Ns ago, it was cancelled, by 127.0.0.1.")
                     .endsWith("- TIME at a: was cancelled, by 127.0.0.1");
+        }
+    }
+
+    @Test
+    void an_application_is_explained_by_the_instances_that_came_and_went() {
+        try (RunningNode node = new RunningNode("name=a")) {
+            Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
+            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            node.register(Instances.registered(Instances.up("SHOP", "s-2")));
+            CommandRun.of(at, "override", "shop", "s-1", "down");
+            CommandRun.of(at, "cancel", "shop", "s-2");
+
+            CommandRun run = CommandRun.of(at, "why", "shop");
+            CommandRun mistyped = CommandRun.of(at, "why", "shops");
+            CommandRun.of(at, "cancel", "shop", "s-1");
+            CommandRun gone = CommandRun.of(at, "why", "shop", "--json");
+
+            assertThat(run.code()).isZero();
+            assertThat(lines(run))
+                    .containsExactly(
+                            "SHOP at node a now:",
+                            "- Instances: 1 listed, 0 of them up.",
+                            "What came and went lately:",
+                            "- TIME at a: s-1 registered",
+                            "- TIME at a: s-2 registered",
+                            "- TIME at a: s-2 was cancelled, by 127.0.0.1",
+                            "All about one instance: rollcall why SHOP ID");
+            assertThat(mistyped.out()).contains("did you mean SHOP?");
+            assertThat(gone.code()).isEqualTo(1);
+            assertThat(JsonText.read(gone.out()).path("events").findValuesAsText("id"))
+                    .containsExactly("s-1", "s-2", "s-2", "s-1");
         }
     }
 

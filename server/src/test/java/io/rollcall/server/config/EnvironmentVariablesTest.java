@@ -27,7 +27,8 @@ class EnvironmentVariablesTest {
 
     @Test
     void the_variables_of_commands_set_nothing_and_cause_no_warning() {
-        assertThat(read(Map.of("ROLLCALL_AT", "a:1", "ROLLCALL_TRUSTED_FILE", "t", "ROLLCALL_CREDENTIALS_FILE", "c"))).isEmpty();
+        assertThat(read(Map.of("ROLLCALL_AT", "a:1", "ROLLCALL_TRUSTED_FILE", "t", "ROLLCALL_CREDENTIALS_FILE", "c")))
+                .isEmpty();
         assertThat(warnings).isEmpty();
     }
 

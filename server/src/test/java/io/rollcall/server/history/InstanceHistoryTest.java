@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.testkit.ManualLoop;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,38 @@ class InstanceHistoryTest {
         assertThat(of("e" + (5 * MOST - 1))).containsExactly(EventType.EXPIRED);
         assertThat(of("cancelled")).containsExactly(EventType.REGISTERED, EventType.CANCELLED);
         assertThat(of("set")).containsExactly(EventType.REGISTERED, EventType.STATUS_SET);
+    }
+
+    private List<String> comingsAndGoings(String app) {
+        return history.comingsAndGoings(app).stream()
+                .map(each -> each.key().id() + " " + each.event().type())
+                .toList();
+    }
+
+    @Test
+    void an_application_has_its_newest_comings_and_goings_in_the_order_of_time() {
+        for (int i = 0; i < 100; i++) {
+            add("s" + i, EventType.REGISTERED, EventType.CHANGED);
+            time.advance(Duration.ofSeconds(1));
+        }
+        add("s0", EventType.MOVED, EventType.EXPIRED);
+        history.add(new InstanceKey("CART", "c"), EventType.REGISTERED, "registered");
+
+        assertThat(comingsAndGoings("SHOP"))
+                .hasSize(50)
+                .startsWith("s51 REGISTERED")
+                .endsWith("s99 REGISTERED", "s0 EXPIRED");
+        assertThat(comingsAndGoings("CART")).containsExactly("c REGISTERED");
+    }
+
+    @Test
+    void the_index_of_applications_is_bounded() {
+        for (int i = 0; i <= MOST / 10; i++) {
+            history.add(new InstanceKey("A" + i, "one"), EventType.REGISTERED, "registered");
+        }
+
+        assertThat(comingsAndGoings("A0")).isEmpty();
+        assertThat(comingsAndGoings("A1")).containsExactly("one REGISTERED");
     }
 
     @Test

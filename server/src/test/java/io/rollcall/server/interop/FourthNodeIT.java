@@ -95,7 +95,9 @@ class FourthNodeIT {
 
     private void awaitReady(String name) throws IOException {
         SecuredNode node = node(name);
-        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(node.isReady()).as(this::outputs).isTrue());
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(node.isReady())
+                .as(this::outputs)
+                .isTrue());
     }
 
     private void replaceSettings(String name, String lines) throws IOException {
@@ -119,7 +121,8 @@ class FourthNodeIT {
         assertThat(printed).contains(block("settings"), block("join"));
         for (String name : FIRST) {
             replaceSettings(name, block("settings"));
-            assertThat(running.remove(name)).satisfies(node -> assertThat(node.stop()).isZero());
+            assertThat(running.remove(name))
+                    .satisfies(node -> assertThat(node.stop()).isZero());
             start(name);
             awaitReady(name);
         }
@@ -130,15 +133,23 @@ class FourthNodeIT {
         awaitReady("d");
 
         assertThat(fourth.read("/api/v1/raft").path("members")).hasSize(4);
-        assertThat(fourth.status("GET", "/api/v1/instances/DB/before?consistent=true", "")).isEqualTo(200);
+        assertThat(fourth.status("GET", "/api/v1/instances/DB/before?consistent=true", ""))
+                .isEqualTo(200);
         run("rollcall register db --id after --host 10.0.0.1 --port 5432 --persistent --at " + fourth.url());
         SecuredNode old = node("a");
-        assertThat(old.status("GET", "/api/v1/instances/DB/after?consistent=true", "")).isEqualTo(200);
-        assertThat(old.status("POST", "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1").toString())).isEqualTo(204);
+        assertThat(old.status("GET", "/api/v1/instances/DB/after?consistent=true", ""))
+                .isEqualTo(200);
+        assertThat(old.status(
+                        "POST",
+                        "/eureka/apps/SHOP",
+                        InstanceBody.up("SHOP", "s-1").toString()))
+                .isEqualTo(204);
         Eventually.until("d lists it", () -> fourth.status("GET", "/eureka/apps/SHOP/s-1", "") == 200);
-        Eventually.until("all nodes reach each other", () -> old.cluster().at("/mesh/whole").asBoolean());
+        Eventually.until(
+                "all nodes reach each other",
+                () -> old.cluster().at("/mesh/whole").asBoolean());
         // The desk has no settings of a node.
- run("unset ROLLCALL_START_WARM_UP ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
+        run("unset ROLLCALL_START_WARM_UP ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
         assertThat(outputs()).doesNotContain("ROLLCALL_AT");
     }
 }

@@ -1,9 +1,5 @@
 package io.rollcall.server.setup;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Properties;
-import java.util.Map;
-import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -25,13 +22,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InitCommandTest {
     /** What one run for a cluster has written. */
@@ -179,7 +179,8 @@ class InitCommandTest {
         assertThat(own.resolve("d/cluster-secret")).hasSameTextualContentAs(own.resolve("a/cluster-secret"));
         assertThat(own.resolve("d/access")).hasSameTextualContentAs(own.resolve("a/access"));
         assertThat(own.resolve("a/rollcall.yaml")).hasSameTextualContentAs(cluster.resolve("a/rollcall.yaml"));
-        certificate(own.resolve("d/raft-certificate.pem")).verify(certificate(own.resolve("a/raft-trusted.pem")).getPublicKey());
+        certificate(own.resolve("d/raft-certificate.pem"))
+                .verify(certificate(own.resolve("a/raft-trusted.pem")).getPublicKey());
         List<String> shared = Files.readAllLines(own.resolve("d/rollcall.yaml")).stream()
                 .filter(line -> line.contains("10.0.0.7") && line.contains("[2001:db8::8]"))
                 .toList();
@@ -195,7 +196,8 @@ class InitCommandTest {
             Files.delete(own.resolve(node + "/cluster-secret"));
         }
 
-        assertThat(init(own, "--add", "d=10.0.0.8").out()).startsWith("1. Copy the files access and cluster-secret from a running node");
+        assertThat(init(own, "--add", "d=10.0.0.8").out())
+                .startsWith("1. Copy the files access and cluster-secret from a running node");
         assertThat(own.resolve("d/cluster-secret")).doesNotExist();
     }
 
@@ -216,20 +218,27 @@ class InitCommandTest {
     @Test
     void printed_commands_work_in_any_folder_with_the_launcher_that_was_used() throws IOException {
         Path own = Files.createDirectories(folder.resolve("it's secured/a")).resolveSibling("");
-        Path script = Files.writeString(folder.resolve("a launcher"), "#!/bin/sh\necho \"$* in $(basename \"$PWD\")\"\n");
+        Path script =
+                Files.writeString(folder.resolve("a launcher"), "#!/bin/sh\necho \"$* in $(basename \"$PWD\")\"\n");
         assertThat(script.toFile().setExecutable(true)).isTrue();
         Properties system = new Properties();
         system.put("rollcall.launcher", script.toString());
         List<String> commands = new Instructions(own, Launcher.of(system, Map.of()))
                 .afterSetup(Plan.parse(List.of("a=[::1]")), new Setup.Secrets("c", "-secret")).stream()
-                .filter(line -> line.startsWith("  ") && !line.startsWith("  https"))
-                .toList();
+                        .filter(line -> line.startsWith("  ") && !line.startsWith("  https"))
+                        .toList();
 
-        String output = TestProcess.run(Duration.ofMinutes(1), List.of("sh", "-ec",
-                String.join("\n", commands) + "\necho \"$ROLLCALL_AT\"; cat \"$ROLLCALL_CREDENTIALS_FILE\""));
+        String output = TestProcess.run(
+                Duration.ofMinutes(1),
+                List.of(
+                        "sh",
+                        "-ec",
+                        String.join("\n", commands) + "\necho \"$ROLLCALL_AT\"; cat \"$ROLLCALL_CREDENTIALS_FILE\""));
 
-        assertThat(output.lines()).containsExactly("--config rollcall.yaml in a", "status in a", "https://[::1]:8761", "ops:-secret");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(own.resolve("ops.credentials")))).isEqualTo("rw-------");
+        assertThat(output.lines())
+                .containsExactly("--config rollcall.yaml in a", "status in a", "https://[::1]:8761", "ops:-secret");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(own.resolve("ops.credentials"))))
+                .isEqualTo("rw-------");
     }
 
     @Test
@@ -241,7 +250,8 @@ class InitCommandTest {
         String jar = " -jar " + Launcher.absolute(Path.of("rollcall.jar"));
 
         assertThat(Launcher.of(system, Map.of("PATH", bin.toString())).words()).isEqualTo("java" + jar);
-        assertThat(Launcher.of(system, Map.of("PATH", folder.toString())).words()).isEqualTo(Launcher.absolute(bin.resolve("java")) + jar);
+        assertThat(Launcher.of(system, Map.of("PATH", folder.toString())).words())
+                .isEqualTo(Launcher.absolute(bin.resolve("java")) + jar);
     }
 
     @ParameterizedTest

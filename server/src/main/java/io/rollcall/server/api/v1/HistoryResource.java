@@ -4,7 +4,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.access.Identity;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.api.JsonResponse;
+import io.rollcall.server.history.InstanceEvent;
 import io.rollcall.server.history.InstanceHistory;
+import io.rollcall.server.history.InstanceHistory.EventOf;
 import io.rollcall.server.http.Admission;
 import io.rollcall.server.http.RoutePolicy;
 import io.rollcall.server.http.WorkerPool;
@@ -14,6 +16,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
+import java.util.List;
 import org.glassfish.grizzly.http.server.Request;
 
 /**
@@ -27,6 +30,12 @@ public record HistoryResource(InstanceHistory history, String node) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response events(@PathParam("app") String app, @PathParam("id") String id, @Context Request request) {
+        InstanceKey key = new InstanceKey(app, id);
+        return response(
+                history.of(key).stream().map(event -> new EventOf(key, event)).toList(), request);
+    }
+
+    Response response(List<EventOf> events, Request request) {
         Identity sender = Admission.identity(request.getRequest());
         boolean showsAuthors = sender == null || sender.has(Role.OPERATE);
         return JsonResponse.of(json -> {
@@ -34,7 +43,9 @@ public record HistoryResource(InstanceHistory history, String node) {
             json.writeStringField(
                     "since", Instant.ofEpochMilli(history.startedAt()).toString());
             json.writeBooleanField("showsAuthors", showsAuthors);
-            JsonResponse.writeObjects(json, "events", history.of(new InstanceKey(app, id)), event -> {
+            JsonResponse.writeObjects(json, "events", events, each -> {
+                InstanceEvent event = each.event();
+                json.writeStringField("id", each.key().id());
                 json.writeStringField(
                         "at", Instant.ofEpochMilli(event.atMillis()).toString());
                 json.writeStringField("event", event.type().name());

@@ -37,9 +37,11 @@ public final class NativeApi {
             Supplier<ClusterReport> cluster,
             @Nullable AccessControl access,
             Executor longPolls) {
+        HistoryResource history = new HistoryResource(registry.history(), config.get(Keys.NAME));
         return List.of(
                 new NativeInstanceResource(registry, reader, wall, drains),
-                new HistoryResource(registry.history(), config.get(Keys.NAME)),
+                history,
+                new ApplicationHistoryResource(history),
                 new RenewalsResource(registry),
                 new WatchResource(watches, longPolls),
                 new OverviewResource(registry, reader),

@@ -64,6 +64,13 @@ class HistoryTest {
                             "REGISTERED: registered; null",
                             "STATUS_SET: was set to OUT_OF_SERVICE; null",
                             "CANCELLED: was cancelled; null");
+            String application = "/api/v1/applications/shop/history";
+            assertThat(node.get(application, ops).json().findValuesAsText("by"))
+                    .containsExactly("shop at 127.0.0.1", "ops at 127.0.0.1");
+            assertThat(node.get(application, "Authorization", AccessList.basic("reader"))
+                            .json()
+                            .findValuesAsText("by"))
+                    .containsExactly("null", "null");
         }
     }
 

@@ -101,6 +101,8 @@ class OpenApiTest {
             new Call("POST", ONE + "/drain", "/api/v1/instances/LEASED/p-1/drain", "", 200),
             new Call("POST", ONE + "/drain", "/api/v1/instances/LEASED/none/drain", "", 404),
             new Call("POST", ONE + "/drain", "/api/v1/instances/PAPER/p-1/drain?wait=1h", "", 400),
+            new Call("GET", "/api/v1/applications/{app}/history", "/api/v1/applications/PAPER/history", "", 200),
+            new Call("GET", "/api/v1/applications/{app}/history", "/api/v1/applications/%20/history", "", 400),
             new Call("GET", ONE + "/history", "/api/v1/instances/PAPER/p-1/history", "", 200),
             new Call("GET", ONE + "/history", "/api/v1/instances/%20/p-1/history", "", 400),
             new Call("GET", "/api/v1/watch", "/api/v1/watch?wait=1s", "", 200),
