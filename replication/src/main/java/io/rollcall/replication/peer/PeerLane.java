@@ -31,6 +31,12 @@ final class PeerLane {
     private static final int MOST_BYTES = 256 * 1024;
     private static final int WRITE_OVERHEAD = 120;
 
+    /**
+     * A batch names this many times {@link #MOST_BYTES} of content by hash. The peer may ask for all of it, and the
+     * batch must then still be within the limit of a message.
+     */
+    private static final int HASHED_FACTOR = 8;
+
     private final int bound;
     /** The waiting writes by position: the sequence number of the first waiting write of the key. */
     private final TreeMap<Long, QueuedWrite> waiting = new TreeMap<>();
@@ -170,7 +176,8 @@ final class PeerLane {
 
     private static int size(QueuedWrite write) {
         EncodedInstance stated = write.record() instanceof InstanceRecord instance ? instance.encoded() : null;
-        return WRITE_OVERHEAD + (stated == null || write.sameContent() ? 0 : stated.members().length);
+        int bytes = stated == null ? 0 : stated.members().length;
+        return WRITE_OVERHEAD + (write.sameContent() ? bytes / HASHED_FACTOR : bytes);
     }
 
     private PeerRequest.Batch batch() {

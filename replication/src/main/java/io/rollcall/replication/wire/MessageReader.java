@@ -23,6 +23,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the fields of a message in the order in which {@link MessageWriter} wrote them. Each element must have the type
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * methods names the element for error messages.
  */
 final class MessageReader implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
+
     private static final SmileFactory FACTORY = SmileFactory.builder()
             .enable(SmileParser.Feature.REQUIRE_HEADER)
             .streamReadConstraints(WireLimits.PARSER)
@@ -101,18 +105,26 @@ final class MessageReader implements Closeable {
         }
     }
 
+    /** Reads a list. It leaves out a record whose statement is unreadable, which would otherwise block all others. */
     <T> List<T> list(String what, int most, Reading<T> element) throws IOException {
         open(what);
         String outer = place;
         int outerPosition = position;
         List<T> values = new ArrayList<>();
-        while (peek(what) != JsonToken.END_ARRAY) {
+        for (int index = 0; peek(what) != JsonToken.END_ARRAY; index++) {
             place = what;
-            position = values.size();
-            if (values.size() == most) {
+            position = index;
+            if (index == most) {
                 throw refusal("more than " + most + " " + what);
             }
-            values.add(element.read(this));
+            try {
+                values.add(element.read(this));
+            } catch (UnreadableStatementException unreadable) {
+                end("record");
+                log.warn(
+                        "this node does not list an instance that it cannot read; cancel it, or register it with less metadata: {}",
+                        unreadable.getMessage());
+            }
         }
         place = outer;
         position = outerPosition;

@@ -64,14 +64,27 @@ final class RecordLayout {
             TombstoneReason reason = TombstoneReason.valueOf(in.name("reason"));
             return new InstanceRecord(key, version, null, reason, dot);
         }
-        byte[] members = in.bytes("statement", WireLimits.STATEMENT_BYTES);
+        byte[] members = in.bytes("statement", WireLimits.MESSAGE_BYTES);
         InstanceStatus status = in.status();
         LeaseTerms lease = new LeaseTerms(in.positive("seconds between renewals"), in.positive("seconds of a lease"));
+        try {
+            return new InstanceRecord(key, version, statement(key, version, members, status, lease), null, dot);
+        } catch (IllegalArgumentException invalid) {
+            throw new UnreadableStatementException(key, dot.writer(), String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static EncodedInstance statement(
+            InstanceKey key, Version version, byte[] members, InstanceStatus status, LeaseTerms lease) {
+        if (members.length > WireLimits.STATEMENT_BYTES) {
+            throw new IllegalArgumentException(
+                    "the statement has " + members.length + " bytes, more than " + WireLimits.STATEMENT_BYTES);
+        }
         EncodedInstance scanned = StatementScanner.scan(key, members, status, lease);
         EncodedInstance encoded = scanned == null ? EncodedInstance.restored(key, members, status, lease) : scanned;
         if (encoded.contentHash() != version.contentHash()) {
-            throw in.refusal("the statement of " + key + " has another hash than its version says");
+            throw new IllegalArgumentException("the statement has another hash than its version says");
         }
-        return new InstanceRecord(key, version, encoded, null, dot);
+        return encoded;
     }
 }

@@ -2,16 +2,25 @@ package io.rollcall.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.Version;
 import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.WireLimits;
+import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +56,24 @@ class PeerLaneTest {
         assertThat(lane.take().items()).containsExactly(summary(2));
         lane.arrived(accepted::add);
         assertThat(lane.isDue()).isFalse();
+    }
+
+    @Test
+    void a_batch_of_hashes_fits_into_a_message_when_the_peer_asks_for_all_contents() {
+        List<InstanceKey> keys = new ArrayList<>();
+        for (int seq = 1; seq <= 40; seq++) {
+            Instance large = Instances.up("ORDERS", "i" + seq).withMetadata(Map.of("a", "x".repeat(500_000)));
+            EncodedInstance encoded = EncodedInstance.of(large);
+            Version version = new Version(1, 1, false, 0, false, encoded.contentHash(), SELF);
+            lane.offer(new QueuedWrite(
+                    new InstanceRecord(large.key(), version, encoded, null, new Dot(SELF, seq)), true, 0));
+            keys.add(large.key());
+        }
+        lane.take();
+
+        byte[] inFull = PeerCodec.encode(SELF, Objects.requireNonNull(lane.again(keys)));
+
+        assertThat(inFull.length).isBetween(500_000, WireLimits.STATEMENT_BYTES);
     }
 
     @Test

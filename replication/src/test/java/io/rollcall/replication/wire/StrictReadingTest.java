@@ -1,5 +1,6 @@
 package io.rollcall.replication.wire;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.dataformat.smile.SmileFactory;
@@ -8,6 +9,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.replication.record.InstanceRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +60,49 @@ class StrictReadingTest {
             smile.writeStartArray();
             record.say(smile);
         });
+    }
+
+    /** Checks that a repair with this record and a valid one is read as the valid one alone. */
+    private static void assertRecordLeftOut(String why, Saying record) {
+        byte[] alone = message(1, 0, record);
+        assertThatThrownBy(() -> readRecordAfterHead(alone))
+                .hasMessageContaining("ORDERS")
+                .hasMessageContaining(why);
+
+        byte[] repair = message(1, PeerRequest.Kind.REPAIR.number, smile -> {
+            smile.writeStartArray();
+            smile.writeEndArray();
+            smile.writeStartArray();
+            smile.writeStartArray();
+            record.say(smile);
+            smile.writeStartArray();
+            statement(smile, EurekaJson.statement(INSTANCE), "UP", 30);
+            smile.writeEndArray();
+            for (int list = 0; list < 2; list++) {
+                smile.writeStartArray();
+                smile.writeEndArray();
+            }
+            smile.writeEndArray();
+        });
+        try {
+            var read = (PeerRequest.Repair)
+                    PeerCodec.decodeRequest(PeerRequest.Kind.REPAIR, repair).message();
+            assertThat(read.records())
+                    .extracting(each -> ((InstanceRecord) each).encoded())
+                    .containsExactly(EncodedInstance.of(INSTANCE));
+        } catch (MalformedMessageException refused) {
+            throw new AssertionError(refused);
+        }
+    }
+
+    private static void readRecordAfterHead(byte[] message) throws IOException {
+        try (MessageReader in = new MessageReader(message)) {
+            in.open("message");
+            in.number("version");
+            in.number("kind");
+            in.node("sender");
+            RecordLayout.read(in.number("form"), in);
+        }
     }
 
     private static void keyAndVersion(SmileGenerator smile, boolean tombstone, long contentHash) throws IOException {
@@ -201,11 +246,11 @@ class StrictReadingTest {
     @Test
     void an_invalid_statement_is_refused() {
         byte[] members = EurekaJson.statement(INSTANCE);
-        assertRecordRefused("not JSON", smile -> statement(smile, members("\"app\":"), "UP", 30));
-        assertRecordRefused("Missing appName", smile -> statement(smile, members(""), "UP", 30));
+        assertRecordLeftOut("not JSON", smile -> statement(smile, members("\"app\":"), "UP", 30));
+        assertRecordLeftOut("Missing appName", smile -> statement(smile, members(""), "UP", 30));
         assertRecordRefused("InstanceStatus.SLEEPY", smile -> statement(smile, members, "SLEEPY", 30));
         assertRecordRefused("seconds between renewals is 0", smile -> statement(smile, members, "UP", 0));
-        assertRecordRefused("not UTF-8", smile -> statement(smile, new byte[] {'"', (byte) 0xC3}, "UP", 30));
+        assertRecordLeftOut("not UTF-8", smile -> statement(smile, new byte[] {'"', (byte) 0xC3}, "UP", 30));
     }
 
     /** The bytes are copied into answers, so a statement that closes its JSON object could add content after it. */
@@ -213,22 +258,28 @@ class StrictReadingTest {
     void a_statement_that_closes_its_json_object_is_refused() {
         String members = new String(EurekaJson.statement(INSTANCE), StandardCharsets.UTF_8);
         byte[] apart = members(members + "} {" + members);
-        assertRecordRefused("something follows", smile -> statement(smile, apart, "UP", 30));
+        assertRecordLeftOut("something follows", smile -> statement(smile, apart, "UP", 30));
         byte[] listed = members(members + "},{" + members);
-        assertRecordRefused("not JSON", smile -> statement(smile, listed, "UP", 30));
+        assertRecordLeftOut("not JSON", smile -> statement(smile, listed, "UP", 30));
     }
 
     @Test
     void a_statement_of_another_instance_is_refused() {
         byte[] other = EurekaJson.statement(Instance.of("ORDERS", "b", "h", "1.1.1.1", new Port(1, true)));
-        assertRecordRefused("another instance", smile -> statement(smile, other, "UP", 30));
+        assertRecordLeftOut("another instance", smile -> statement(smile, other, "UP", 30));
+    }
+
+    @Test
+    void a_statement_above_the_size_limit_stops_no_other_record() {
+        byte[] grown = new byte[WireLimits.STATEMENT_BYTES + 1];
+        assertRecordLeftOut("more than 4194304", smile -> statement(smile, grown, "UP", 30));
     }
 
     @Test
     void the_hash_of_a_statement_is_verified() {
         byte[] changed = EurekaJson.statement(Instance.of("ORDERS", "a", "h", "6.6.6.6", new Port(1, true)));
-        assertRecordRefused("another hash", smile -> statement(smile, changed, "UP", 30));
-        assertRecordRefused("another hash", smile -> statement(smile, EurekaJson.statement(INSTANCE), "DOWN", 30));
+        assertRecordLeftOut("another hash", smile -> statement(smile, changed, "UP", 30));
+        assertRecordLeftOut("another hash", smile -> statement(smile, EurekaJson.statement(INSTANCE), "DOWN", 30));
     }
 
     @Test
