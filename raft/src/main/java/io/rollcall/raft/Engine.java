@@ -106,7 +106,7 @@ final class Engine {
 
     MemberCertificates certificates() {
         return tls.map(files -> new MemberCertificates(
-                        files.identity().chain(), files.trusted().certificates()))
+                        files.identity().inUse(), files.trusted().inUse()))
                 .orElse(MemberCertificates.NONE);
     }
 

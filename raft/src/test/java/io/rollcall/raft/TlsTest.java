@@ -7,6 +7,7 @@ import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.raft.PeerSecurity.MutualTls;
 import io.rollcall.raft.StoreStatus.State;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -85,7 +87,8 @@ class TlsTest {
             await(() -> stores.get("n2").get(Stores.key("y")) != null);
 
             MemberCertificates replaced = new MemberCertificates(
-                    PemFile.certificates(files.certificates()), PemFile.certificates(files.trusted()));
+                    new CertificatesInUse(PemFile.certificates(files.certificates()), Optional.empty()),
+                    new CertificatesInUse(PemFile.certificates(files.trusted()), Optional.empty()));
             await(() -> stores.get("n1").certificates().equals(replaced));
         }
     }

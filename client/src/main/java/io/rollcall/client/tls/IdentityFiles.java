@@ -67,6 +67,10 @@ public final class IdentityFiles {
         return files.value().newest.chain();
     }
 
+    public CertificatesInUse inUse() {
+        return new CertificatesInUse(chain(), files.refusal());
+    }
+
     /** A key manager that always uses the newest files. */
     public KeyManager keyManager() {
         return new Newest(files::value);

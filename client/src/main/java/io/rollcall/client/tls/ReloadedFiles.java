@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +24,7 @@ final class ReloadedFiles<T> {
     private final Parser<T> parser;
     private volatile T value;
     private List<PemFile> parsed;
-    private String reported = "";
+    private volatile String reported = "";
 
     @FunctionalInterface
     interface Parser<T> {
@@ -53,6 +54,11 @@ final class ReloadedFiles<T> {
     /** The value of the newest files that were usable. */
     T value() {
         return value;
+    }
+
+    /** Why the last look at the files found them unusable; empty if it did not. */
+    Optional<String> refusal() {
+        return Optional.of(reported).filter(why -> !why.isEmpty());
     }
 
     /** Looks at the files every 10 s, on an executor that may block, as long as the loop runs. */

@@ -61,9 +61,8 @@ public final class TrustedFile {
         files.refresh();
     }
 
-    /** The certificates in use. */
-    public List<X509Certificate> certificates() {
-        return List.of(files.value().getAcceptedIssuers());
+    public CertificatesInUse inUse() {
+        return new CertificatesInUse(List.of(files.value().getAcceptedIssuers()), files.refusal());
     }
 
     /** A trust manager that always uses the newest file. */

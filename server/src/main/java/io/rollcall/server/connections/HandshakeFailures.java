@@ -1,6 +1,5 @@
 package io.rollcall.server.connections;
 
-import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.tls.CertificateNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -23,9 +22,6 @@ final class HandshakeFailures {
     private static final Pattern REFUSAL =
             Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)|Insufficient buffer remaining for AEAD");
 
-    /** In characters. The cause can quote a server name of many kilobytes. */
-    private static final int LONGEST_CAUSE = 300;
-
     private final Supplier<X509Certificate> own;
     private final LongAdder failures = new LongAdder();
 
@@ -43,8 +39,7 @@ final class HandshakeFailures {
         }
     }
 
-    private String explain(@Nullable String why) {
-        String message = why == null ? null : Excerpt.of(why, LONGEST_CAUSE);
+    private String explain(@Nullable String message) {
         if (message != null && !REFUSAL.matcher(message).find()) {
             return message;
         }

@@ -1,6 +1,7 @@
 package io.rollcall.server.eurekapeers;
 
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.Replica;
@@ -25,7 +26,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -174,8 +174,8 @@ public final class EurekaReplication implements AutoCloseable {
     }
 
     /** The CAs that this node accepts from Eureka servers now; empty if it trusts those of Java. */
-    public List<X509Certificate> authorities() {
-        return trusted.map(TrustedFile::certificates).orElse(List.of());
+    public CertificatesInUse authorities() {
+        return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
     }
 
     /** Whether a Eureka server's registry was read, none is needed, or {@code sync.timeout} is over. */

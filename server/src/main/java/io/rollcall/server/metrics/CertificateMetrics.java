@@ -17,7 +17,9 @@ record CertificateMetrics(TlsReport tls, InstantSource wall) implements MetricGr
                 "use");
         tls.certificate().ifPresent(certificate -> expiry.add(secondsUntil(certificate.end()), "server"));
         tls.raftEnd().ifPresent(end -> expiry.add(secondsUntil(end), "raft"));
-        page.gauge("registry_tls_warnings", "Certificates that end soon or lack a name of this node")
+        page.gauge(
+                        "registry_tls_warnings",
+                        "Certificates in use that end soon, lack a name of this node, or whose new files were refused")
                 .add(tls.warnings().size());
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.raft.MemberCertificates;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.record.NodeId;
@@ -28,7 +29,6 @@ import io.rollcall.server.watch.DeliveryTracker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
         return eureka.trust().test(caller);
     }
 
-    private Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> certificatesInUse() {
+    private Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> certificatesInUse() {
         Supplier<MemberCertificates> raft =
                 () -> Optional.ofNullable(core.entries().store())
                         .map(PersistentStore::certificates)

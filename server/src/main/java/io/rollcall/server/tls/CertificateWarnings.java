@@ -1,6 +1,7 @@
 package io.rollcall.server.tls;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.config.Config;
@@ -26,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds certificates that end soon, and addresses of this node that its certificate lacks, before connections fail.
- * Confined to its loop, except for {@link #current} and {@link #find}.
+ * Finds certificates that end soon, new files that the node refuses, and addresses of this node that its certificate
+ * lacks, before connections fail. Confined to its loop, except for {@link #current} and {@link #find}.
  */
 public final class CertificateWarnings {
     private static final Logger log = LoggerFactory.getLogger(CertificateWarnings.class);
@@ -46,7 +47,7 @@ public final class CertificateWarnings {
     private final Config config;
     private final InstantSource wall;
     private final Supplier<? extends Collection<String>> ownHosts;
-    private final Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> inUse;
+    private final Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> inUse;
     private volatile List<String> current = List.of();
     private volatile Optional<LocalDate> raftEnd = Optional.empty();
 
@@ -65,7 +66,7 @@ public final class CertificateWarnings {
             Config config,
             InstantSource wall,
             Supplier<? extends Collection<String>> ownHosts,
-            Map<Key<Optional<Path>>, Supplier<List<X509Certificate>>> inUse) {
+            Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> inUse) {
         this.inUse = inUse;
         this.config = config;
         this.wall = wall;
@@ -113,12 +114,21 @@ public final class CertificateWarnings {
         if (key.equals(Keys.RAFT_CERTIFICATES_FILE)) {
             raftEnd = Optional.of(CertificateNames.of(byEnd.get(0)).end());
         }
+        List<X509Certificate> needed = CHAINS.contains(key) ? byEnd : byEnd.subList(byEnd.size() - 1, byEnd.size());
         Instant now = wall.instant();
-        byEnd.stream()
-                .skip(CHAINS.contains(key) ? 0 : byEnd.size() - 1)
+        Optional<String> refusal = inUse(key).refusal();
+        if (refusal.isPresent()) {
+            // A renewal has failed, so the end matters however far away it is.
+            found.add(key.name() + ": the certificate in use" + when(needed.get(0), now)
+                    + ". The node refuses to replace it, because " + refusal.get());
+            return;
+        }
+        needed.stream()
                 .filter(certificate -> endsSoon(certificate, now))
                 .findFirst()
-                .ifPresent(certificate -> found.add(endWarning(key, certificate, now)));
+                .ifPresent(certificate -> found.add(key.name() + ": the certificate in "
+                        + config.setting(key).text() + when(certificate, now)
+                        + ". Replace the file; the node reads it without a restart"));
     }
 
     /** A short-lived certificate is renewed long after the 60 days have begun, so it warns only in its last quarter. */
@@ -128,17 +138,8 @@ public final class CertificateWarnings {
         return daysBetween(now, end) <= DAYS_BEFORE_END && !now.isBefore(end.minus(life.dividedBy(4)));
     }
 
-    private String endWarning(Key<Optional<Path>> key, X509Certificate certificate, Instant now) {
-        String file = config.setting(key).text();
-        String when = when(certificate.getNotAfter().toInstant(), now);
-        return inFile(key).contains(certificate)
-                ? key.name() + ": the certificate in " + file + when
-                        + ". Replace the file; the node reads it without a restart"
-                : key.name() + ": the certificate in use" + when + ". The node has not taken the new content of " + file
-                        + "; the log has the cause";
-    }
-
-    private static String when(Instant end, Instant now) {
+    private static String when(X509Certificate certificate, Instant now) {
+        Instant end = certificate.getNotAfter().toInstant();
         LocalDateTime time = LocalDateTime.ofInstant(end, ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
         if (now.isAfter(end)) {
             return " ended on " + time.toLocalDate();
@@ -167,8 +168,12 @@ public final class CertificateWarnings {
         }
     }
 
+    private CertificatesInUse inUse(Key<Optional<Path>> key) {
+        return inUse.getOrDefault(key, () -> CertificatesInUse.NONE).get();
+    }
+
     private List<X509Certificate> certificates(Key<Optional<Path>> key) {
-        List<X509Certificate> used = inUse.getOrDefault(key, List::of).get();
+        List<X509Certificate> used = inUse(key).certificates();
         return used.isEmpty() ? inFile(key) : used;
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.tls;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
@@ -9,8 +10,6 @@ import io.rollcall.server.config.InvalidConfigException;
 import io.rollcall.server.config.Key;
 import io.rollcall.server.config.Keys;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -84,13 +83,13 @@ public final class TlsFiles {
     }
 
     /** The certificates that this node shows now; empty if it serves plain HTTP. */
-    public List<X509Certificate> chain() {
-        return identity.map(IdentityFiles::chain).orElse(List.of());
+    public CertificatesInUse chain() {
+        return identity.map(IdentityFiles::inUse).orElse(CertificatesInUse.NONE);
     }
 
     /** The CAs that this node accepts from other nodes now; empty if it trusts those of Java. */
-    public List<X509Certificate> authorities() {
-        return trusted.map(TrustedFile::certificates).orElse(List.of());
+    public CertificatesInUse authorities() {
+        return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
     }
 
     /** The context for connections to other nodes; empty to trust the authorities of Java. */

@@ -2,14 +2,15 @@ package io.rollcall.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -90,23 +91,31 @@ class CertificateWarningsTest {
 
     @Test
     void warnings_concern_the_certificate_in_use_and_not_the_file() throws IOException {
-        List<X509Certificate> old =
-                PemFile.certificates(authority.issue("old", "ip:10.0.0.1", 2).certificate());
-        String file = authority.issue("new", "ip:10.0.0.2", 300).certificate().toString();
+        TestIdentity old = authority.issue("old", "ip:10.0.0.1", 100);
+        IdentityFiles used = IdentityFiles.open(old.key(), old.certificate());
+        byte[] before = Files.readAllBytes(old.certificate());
+        LocalDate end = CertificateNames.of(used.chain().get(0)).end();
+        String file = old.certificate().toString();
         CertificateWarnings warnings = new CertificateWarnings(
                 Config.of(Map.of("tls.certificates-file", file, "raft.tls-certificates-file", file)),
                 () -> now,
-                () -> List.of("10.0.0.2"),
-                Map.of(Keys.TLS_CERTIFICATES_FILE, () -> old, Keys.RAFT_CERTIFICATES_FILE, () -> old));
+                () -> List.of("10.0.0.1"),
+                Map.of(Keys.TLS_CERTIFICATES_FILE, used::inUse, Keys.RAFT_CERTIFICATES_FILE, used::inUse));
 
-        assertThat(warnings.find())
-                .satisfiesExactly(
-                        server -> assertThat(server)
-                                .startsWith("tls.certificates-file: the certificate in use ends on ")
-                                .contains("has not taken the new content of " + file),
-                        raft -> assertThat(raft).startsWith("raft.tls-certificates-file: the certificate in use ends"),
-                        names -> assertThat(names).contains("It lacks 10.0.0.2"));
-        assertThat(warnings.raftEnd()).contains(CertificateNames.of(old.get(0)).end());
+        Files.write(
+                old.certificate(),
+                Files.readAllBytes(authority.issue("new", "ip:10.0.0.2", 300).certificate()));
+        used.refresh();
+
+        assertThat(warnings.find()).hasSize(2).allSatisfy(warning -> assertThat(warning)
+                .contains("certificates-file: the certificate in use ends on " + end)
+                .contains("because " + file + " has no certificate of the private key"));
+        assertThat(warnings.raftEnd()).contains(end);
+
+        Files.write(old.certificate(), before);
+        used.refresh();
+
+        assertThat(warnings.find()).isEmpty();
     }
 
     @Test
