@@ -1,10 +1,12 @@
 package io.rollcall.server.config;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -60,5 +62,19 @@ class UnknownKeysTest {
                         "eureka.server.enableSelfPreservation" + is + "use self-preservation.enabled",
                         "eureka.server.response-cache-update-interval-ms" + is
                                 + "it is not needed: an answer always has the node's latest write"));
+    }
+
+    @Test
+    void the_table_of_eureka_properties_in_the_docs_has_what_a_node_prints() throws IOException {
+        String page = Files.readString(Path.of("..", "docs", "eureka-differences.md"));
+        List<String[]> rows = page.substring(page.indexOf("## Properties of a Eureka server"))
+                .lines()
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> line.replace("`", "").split(" ?\\| ?", -1))
+                .toList();
+
+        assertThat(rows).hasSizeGreaterThan(10).allSatisfy(row -> assertThat(row[1].split(", ", -1))
+                .allSatisfy(property ->
+                        assertThat(EurekaProperties.advice(property)).contains(row[2])));
     }
 }
