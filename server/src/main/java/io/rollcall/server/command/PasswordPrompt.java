@@ -1,5 +1,6 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.console.Terminal;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import java.io.ByteArrayOutputStream;
@@ -14,23 +15,12 @@ final class PasswordPrompt {
 
     private PasswordPrompt() {}
 
-    @SuppressWarnings("SystemConsoleNull") // isTerminal decides
     static String read(Console console) {
-        java.io.Console terminal = System.console();
-        String password = terminal == null || !isTerminal(terminal) ? firstLine(System.in) : ask(terminal);
+        String password = Terminal.find().map(PasswordPrompt::ask).orElseGet(() -> firstLine(System.in));
         if (password.contains(":")) {
             console.err().println("Spring Cloud sends no password that contains a colon; other clients do.");
         }
         return password;
-    }
-
-    /** From Java 22 on, there may be a console without a terminal, for example when the input is a file. */
-    private static boolean isTerminal(java.io.Console console) {
-        try {
-            return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException older) {
-            return true;
-        }
     }
 
     private static String ask(java.io.Console terminal) {

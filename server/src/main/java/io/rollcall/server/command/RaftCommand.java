@@ -1,5 +1,6 @@
 package io.rollcall.server.command;
 
+import io.rollcall.server.console.Terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
@@ -20,7 +21,7 @@ record RaftCommand() implements Command {
     public CommandSpec spec() {
         CommandSpec spec =
                 Options.command("raft", "Tells of the group that keeps the persistent entries, and changes it.");
-        add(spec, "status", "Who its members are, who leads, and how far this node is.");
+        add(spec, "status", "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.");
         add(spec, "add", "Adds a member that runs already and holds nothing; ends once it has caught up.")
                 .addPositional(Options.argument(0, "MEMBER", "name@host:port, as in its raft.members."));
         add(spec, "remove", "Takes a member out.").addPositional(Options.argument(0, "NAME", "Name of the member."));
@@ -56,7 +57,12 @@ record RaftCommand() implements Command {
                     case "snapshot" -> node.ask("POST", "raft/snapshot");
                     default -> node.ask("GET", "raft");
                 };
-        console.out().println(answer.toPrettyString());
+        boolean isStatus = parsed.commandSpec().name().equals("status");
+        if (isStatus && !parsed.hasMatchedOption(NodeClient.JSON) && Terminal.find().isPresent()) {
+            new RaftTable(answer).print(console.out());
+        } else {
+            console.out().println(answer.toPrettyString());
+        }
         return 0;
     }
 }
