@@ -1,4 +1,4 @@
-# Nodes are drained one after the other.
+# Pods are evicted one after the other, by kubectl drain and by the script rollout.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

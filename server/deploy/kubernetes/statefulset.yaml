@@ -7,8 +7,11 @@ spec:
   replicas: 3
   # The first start of the Raft group needs all its members.
   podManagementPolicy: Parallel
-  # Time for clients to return, before the next node stops.
-  minReadySeconds: 10
+  # With Parallel, a rolling update stops a pod although another one is down. The script rollout replaces the pods instead.
+  updateStrategy:
+    type: OnDelete
+    # Removes the default from a StatefulSet that had rolling updates.
+    rollingUpdate: null
   selector:
     matchLabels:
       app.kubernetes.io/name: rollcall
