@@ -1,8 +1,8 @@
 package io.rollcall.server.command;
 
-import io.rollcall.server.console.Terminal;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
+import io.rollcall.server.console.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

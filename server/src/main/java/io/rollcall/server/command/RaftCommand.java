@@ -1,9 +1,9 @@
 package io.rollcall.server.command;
 
-import io.rollcall.server.console.Terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
+import io.rollcall.server.console.Terminal;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
@@ -21,7 +21,10 @@ record RaftCommand() implements Command {
     public CommandSpec spec() {
         CommandSpec spec =
                 Options.command("raft", "Tells of the group that keeps the persistent entries, and changes it.");
-        add(spec, "status", "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.");
+        add(
+                spec,
+                "status",
+                "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.");
         add(spec, "add", "Adds a member that runs already and holds nothing; ends once it has caught up.")
                 .addPositional(Options.argument(0, "MEMBER", "name@host:port, as in its raft.members."));
         add(spec, "remove", "Takes a member out.").addPositional(Options.argument(0, "NAME", "Name of the member."));
@@ -58,7 +61,9 @@ record RaftCommand() implements Command {
                     default -> node.ask("GET", "raft");
                 };
         boolean isStatus = parsed.commandSpec().name().equals("status");
-        if (isStatus && !parsed.hasMatchedOption(NodeClient.JSON) && Terminal.find().isPresent()) {
+        if (isStatus
+                && !parsed.hasMatchedOption(NodeClient.JSON)
+                && Terminal.find().isPresent()) {
             new RaftTable(answer).print(console.out());
         } else {
             console.out().println(answer.toPrettyString());

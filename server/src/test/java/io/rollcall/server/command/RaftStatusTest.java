@@ -25,7 +25,9 @@ class RaftStatusTest {
 
     @Test
     void each_member_has_its_role_reachability_and_lag() {
-        assertThat(printed("""
+        assertThat(
+                        printed(
+                                """
                 {"state":"RUNNING","why":null,"self":"b","leader":"a","entries":214,"staleBecause":null,"members":[
                   {"name":"a","address":"10.0.0.5:9761","role":"LEADER","reachable":true,"lag":0},
                   {"name":"b","address":"10.0.0.6:9761","role":"FOLLOWER","reachable":true,"lag":12},
@@ -41,31 +43,43 @@ class RaftStatusTest {
 
     @Test
     void what_an_earlier_release_does_not_say_is_unknown() {
-        assertThat(printed("""
+        assertThat(
+                        printed(
+                                """
                 {"state":"RUNNING","self":"a","leader":"a","members":[{"name":"a","address":null},{"name":"b"}]}"""))
                 .endsWith("a       -        leader  -          -", "b       -        -       -          -");
     }
 
     @Test
     void a_node_without_a_leader_gives_the_reason() {
-        assertThat(printed("""
+        assertThat(
+                        printed(
+                                """
                 {"state":"RUNNING","why":"b does not answer","self":"a","leader":null,"entries":1}"""))
                 .containsExactly("Node a knows no leader. Persistent entries: 1.", "Reason: b does not answer");
     }
 
     @Test
     void only_a_terminal_gets_text_and_not_if_it_asks_for_json() {
-        assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")) && Files.exists(Path.of("/proc")), "needs script of Linux");
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/script")) && Files.exists(Path.of("/proc")),
+                "needs script of Linux");
         try (RunningNode node = new RunningNode("name=a")) {
-            String status = "'%s' -XX:TieredStopAtLevel=1 %s raft status --at %s".formatted(TestProcess.javaHome("java"), Main.class.getName(), node.url());
-            ProcessBuilder terminal = new ProcessBuilder("script", "-qec", status + "; " + status + " --json", "/dev/null");
+            String status = "'%s' -XX:TieredStopAtLevel=1 %s raft status --at %s"
+                    .formatted(TestProcess.javaHome("java"), Main.class.getName(), node.url());
+            ProcessBuilder terminal =
+                    new ProcessBuilder("script", "-qec", status + "; " + status + " --json", "/dev/null");
             terminal.environment().put("CLASSPATH", System.getProperty("java.class.path"));
 
             try (TestProcess shown = TestProcess.start(terminal.redirectErrorStream(true), line -> {})) {
-                assertThat(shown.awaitEnd(Duration.ofMinutes(2))).as(shown.output()).isZero();
-                assertThat(shown.output()).containsSubsequence("Node a has no persistent entries.", "\"state\" : \"ASLEEP\"");
+                assertThat(shown.awaitEnd(Duration.ofMinutes(2)))
+                        .as(shown.output())
+                        .isZero();
+                assertThat(shown.output())
+                        .containsSubsequence("Node a has no persistent entries.", "\"state\" : \"ASLEEP\"");
             }
-            assertThat(CommandRun.of("raft", "status", "--at", node.url()).out()).startsWith("{");
+            assertThat(CommandRun.of("raft", "status", "--at", node.url()).out())
+                    .startsWith("{");
         }
     }
 }

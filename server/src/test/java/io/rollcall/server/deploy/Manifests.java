@@ -24,7 +24,9 @@ final class Manifests {
 
     Manifests() {
         try (Stream<Path> files = Files.list(FOLDER)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".yaml")).sorted().toList()) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".yaml"))
+                    .sorted()
+                    .toList()) {
                 new YAMLMapper()
                         .readerFor(JsonNode.class)
                         .<JsonNode>readValues(file.toFile())

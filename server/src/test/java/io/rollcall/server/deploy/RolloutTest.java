@@ -35,14 +35,18 @@ class RolloutTest {
     Path folder = Path.of(".");
 
     private void install(String name, String script) throws IOException {
-        assertThat(Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script).toFile().setExecutable(true)).isTrue();
+        assertThat(Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script)
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
     }
 
     private int rollOut(String firstRefusal) throws IOException {
         install("kubectl", KUBECTL);
         install("sleep", "");
         Files.writeString(folder.resolve("refusal"), firstRefusal);
-        ProcessBuilder script = new ProcessBuilder("bash", Manifests.FOLDER.resolve("rollout").toAbsolutePath().toString());
+        ProcessBuilder script = new ProcessBuilder(
+                "bash", Manifests.FOLDER.resolve("rollout").toAbsolutePath().toString());
         script.directory(folder.toFile()).redirectErrorStream(true);
         script.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
         try (TestProcess run = TestProcess.start(script, line -> {})) {
@@ -52,10 +56,16 @@ class RolloutTest {
 
     @Test
     void a_pod_stops_when_the_budget_permits_it_and_the_one_before_is_ready() throws IOException {
-        assertThat(rollOut("Cannot evict pod as it would violate the pod's disruption budget.")).isZero();
+        assertThat(rollOut("Cannot evict pod as it would violate the pod's disruption budget."))
+                .isZero();
 
         assertThat(Files.readAllLines(folder.resolve("events")))
-                .containsExactly("refused rollcall-0", "evicted rollcall-0", "ready rollcall-0", "evicted rollcall-1", "ready rollcall-1");
+                .containsExactly(
+                        "refused rollcall-0",
+                        "evicted rollcall-0",
+                        "ready rollcall-0",
+                        "evicted rollcall-1",
+                        "ready rollcall-1");
     }
 
     @Test
@@ -70,6 +80,11 @@ class RolloutTest {
         Manifests manifests = new Manifests();
 
         assertThat(manifests.statefulSet().at("/updateStrategy/type").asText()).isEqualTo("OnDelete");
-        assertThat(manifests.all("PodDisruptionBudget").get(0).at("/spec/maxUnavailable").asInt()).isOne();
+        assertThat(manifests
+                        .all("PodDisruptionBudget")
+                        .get(0)
+                        .at("/spec/maxUnavailable")
+                        .asInt())
+                .isOne();
     }
 }
