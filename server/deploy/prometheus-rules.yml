@@ -94,6 +94,21 @@ groups:
           summary: "The Raft member of {{ $labels.instance }} is {{ $labels.state }}"
           runbook: docs/runbook.md#persistent-writes-fail
 
+      - alert: RollcallRaftEntriesDiffer
+        expr: registry_raft_entries_differ == 1
+        labels: { severity: critical }
+        annotations:
+          summary: "The persistent entries of {{ $labels.instance }} differ from those of another member"
+          runbook: docs/runbook.md#members-have-different-or-old-entries
+
+      - alert: RollcallRaftStale
+        expr: registry_raft_stale == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} may show old persistent entries"
+          runbook: docs/runbook.md#members-have-different-or-old-entries
+
       - alert: RollcallRaftDiskNearlyFull
         expr: registry_raft_disk_free_bytes < 2 * registry_raft_disk_least_bytes
         for: 1m

@@ -157,6 +157,29 @@ tests:
               summary: a:8761 knows no leader, so persistent entries cannot change
               runbook: docs/runbook.md#persistent-writes-fail
 
+  - name: members that differ, and one that stays behind while another catches up
+    interval: 15s
+    input_series:
+      - { series: 'registry_raft_entries_differ{job="rollcall", instance="a:8761"}', values: '1x30' }
+      - { series: 'registry_raft_entries_differ{job="rollcall", instance="b:8761"}', values: '0x30' }
+      - { series: 'registry_raft_stale{job="rollcall", instance="a:8761"}', values: '1x30' }
+      - { series: 'registry_raft_stale{job="rollcall", instance="b:8761"}', values: '1x10 0x19' }
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: RollcallRaftEntriesDiffer
+        exp_alerts:
+          - exp_labels: { severity: critical, job: rollcall, instance: "a:8761" }
+            exp_annotations:
+              summary: The persistent entries of a:8761 differ from those of another member
+              runbook: docs/runbook.md#members-have-different-or-old-entries
+      - eval_time: 6m
+        alertname: RollcallRaftStale
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761" }
+            exp_annotations:
+              summary: a:8761 may show old persistent entries
+              runbook: docs/runbook.md#members-have-different-or-old-entries
+
   - name: a stopped member and a disk that is nearly full
     interval: 15s
     input_series:

@@ -6,6 +6,7 @@ import io.rollcall.server.config.Exposure;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.http.RequestLog;
 import io.rollcall.server.logging.Logging;
+import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.node.RegistryNode;
 import io.rollcall.server.node.WarmUp;
 import java.io.IOException;
@@ -81,12 +82,7 @@ final class NodeProcess {
 
     /** The URL of the node, with a slash at its end. */
     static String url(Config config, int port) {
-        String bind = config.get(Keys.BIND);
-        // Loopback is a whole network on Linux: localhost does not reach a server on 127.0.0.2.
-        boolean local = bind.equals("127.0.0.1") || bind.equals("0.0.0.0");
-        String host = local ? "localhost" : bind.contains(":") ? "[" + bind + "]" : bind;
-        String scheme = config.get(Keys.TLS_KEY_FILE).isPresent() ? "https" : "http";
-        return scheme + "://" + host + ":" + port + "/";
+        return HttpAddress.url(config, port) + "/";
     }
 
     static void greet(Config config, int port, PrintWriter out) {

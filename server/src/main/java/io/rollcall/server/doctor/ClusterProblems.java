@@ -28,17 +28,32 @@ public final class ClusterProblems {
         cluster.path("warnings")
                 .forEach(warning -> problems.add(warning.asText(), "that file at node " + problems.self));
         problems.findProtection(protection);
-        boolean lacksLeader = raft.path("state").asText().equals("RUNNING")
-                && raft.path("leader").isNull();
-        if (lacksLeader || !HEALTHY_RAFT.contains(raft.path("state").asText())) {
-            problems.add(
-                    "Persistent entries cannot be changed: " + raft.path("why").asText(), "rollcall raft status");
-        }
+        problems.findRaft(raft);
         return List.copyOf(problems.found);
     }
 
     private void add(String what, String look) {
         found.add(Finding.problem(what, look));
+    }
+
+    private void findRaft(JsonNode raft) {
+        String state = raft.path("state").asText();
+        boolean lacksLeader = state.equals("RUNNING") && raft.path("leader").isNull();
+        if (lacksLeader || !HEALTHY_RAFT.contains(state)) {
+            add("Persistent entries cannot be changed: " + raft.path("why").asText(), "rollcall raft status");
+        }
+        for (JsonNode member : raft.path("members")) {
+            if (member.path("comparison").asText().equals("DIFFERENT")) {
+                add(
+                        "The persistent entries of node " + self + " differ from those of member "
+                                + member.path("name").asText() + " at the same log index",
+                        "start all members: the majority then stops the one that is wrong");
+            }
+        }
+        String stale = raft.path("staleBecause").asText("");
+        if (!stale.isEmpty()) {
+            add("The persistent entries of node " + self + " may be old: " + stale, "rollcall raft status");
+        }
     }
 
     private void findReadiness() {

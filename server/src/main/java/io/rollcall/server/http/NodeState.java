@@ -7,6 +7,11 @@ public interface NodeState {
     /** All reasons why load balancers should send no clients to this node; empty if it is ready. */
     List<NotReadyReason> notReadyBecause();
 
+    /** Defects that leave the node ready, because all nodes may have them at once and most clients do not mind. */
+    default List<NotReadyReason> reservations() {
+        return List.of();
+    }
+
     /** Whether the node has synchronized, so that it may answer reads of instances. Each read calls this method. */
     boolean mayBeRead();
 }

@@ -29,6 +29,8 @@ public record NotReadyReason(Cause cause, Instant since, String detail, String l
         /** Peers answer, and cannot reach this node. */
         UNREACHABLE,
         PERSISTENT_ENTRIES,
+        /** The node may show old persistent entries. It stays ready. */
+        STALE_PERSISTENT_ENTRIES,
         WARM_UP,
         EUREKA_SERVERS
     }

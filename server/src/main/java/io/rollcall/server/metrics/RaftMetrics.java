@@ -15,6 +15,9 @@ record RaftMetrics(PersistentEntries entries) implements MetricGroup {
         Metric applied = page.gauge("registry_raft_applied_index", "Last entry of the log that was applied here");
         Metric behind =
                 page.gauge("registry_raft_commit_behind", "Committed entries of the log that were not applied here");
+        Metric stale = page.gauge("registry_raft_stale", "1 while this node may show old persistent entries");
+        Metric differs = page.gauge(
+                "registry_raft_entries_differ", "1 if the persistent entries differ from those of another member");
         Metric used = page.gauge("registry_raft_disk_bytes", "Size of the log and its snapshots");
         Metric free = page.gauge("registry_raft_disk_free_bytes", "Free space on the disk of the log");
         Metric least = page.gauge("registry_raft_disk_least_bytes", "Free space below which writes are refused");
@@ -37,6 +40,8 @@ record RaftMetrics(PersistentEntries entries) implements MetricGroup {
             applied.add(status.appliedIndex());
         }
         behind.add(Math.max(0, status.committedIndex() - Math.max(0, status.appliedIndex())));
+        stale.add(status.group().staleBecause().isEmpty() ? 0 : 1);
+        differs.add(status.group().differs() ? 1 : 0);
         used.add(status.disk().usedBytes());
         if (status.disk().usableBytes() >= 0) {
             free.add(status.disk().usableBytes());

@@ -7,11 +7,21 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Optional;
 
-/** Distinguishes an HTTP port in use, which another process may free, from an address that this node can never use. */
+/** The address of this node's HTTP port. */
 public final class HttpAddress {
     private static final int FIRST_UNPRIVILEGED = 1_024;
 
     private HttpAddress() {}
+
+    /** The URL at which a program on this machine reaches the node, without a slash at its end. */
+    public static String url(Config config, int port) {
+        String bind = config.get(Keys.BIND);
+        // Loopback is a whole network on Linux: localhost does not reach a server on 127.0.0.2.
+        boolean local = bind.equals("127.0.0.1") || bind.equals("0.0.0.0");
+        String host = local ? "localhost" : bind.contains(":") ? "[" + bind + "]" : bind;
+        String scheme = config.get(Keys.TLS_KEY_FILE).isPresent() ? "https" : "http";
+        return scheme + "://" + host + ":" + port;
+    }
 
     /** Returns why the node could not listen, and the key that must change; empty if the port is in use. */
     public static Optional<String> wrongKey(Config config, IOException failed) {

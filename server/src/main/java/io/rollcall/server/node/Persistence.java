@@ -90,6 +90,10 @@ final class Persistence implements AutoCloseable {
             return "";
         }
         StoreStatus status = parts.store.status();
+        if (status.group().diverged()) {
+            // The reason in the status names paths and addresses.
+            return "persistent entries: those of this member are not those of its group";
+        }
         if (!parts.catchUp.isOver()) {
             String why = status.why().isEmpty() && status.leader() == null ? "no leader is known" : status.why();
             return "this node is still learning the persistent entries" + (why.isEmpty() ? "" : ": " + why);
@@ -102,6 +106,12 @@ final class Persistence implements AutoCloseable {
                     case ASLEEP, STARTING, RUNNING, CLOSED -> false;
                 };
         return lacksThem ? "persistent entries: " + status.why() : "";
+    }
+
+    /** Why the persistent entries of this node may be old; empty if they are up to date. */
+    String staleBecause() {
+        Started parts = started;
+        return parts == null ? "" : parts.store.status().group().staleBecause();
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ final class Readiness {
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
     private final Map<Cause, Instant> noticed = new EnumMap<>(Cause.class);
+
+    /** Since when the persistent entries may be old; null while they are up to date. Guarded by this. */
+    private @Nullable Instant staleSince;
 
     private volatile boolean started;
     private volatile boolean stopping;
@@ -61,6 +65,7 @@ final class Readiness {
         loop.after(INTERVAL, () -> {
             watch(loop);
             logChange();
+            reservations(); // So that a time is right also if nobody asks.
         });
     }
 
@@ -117,6 +122,28 @@ final class Readiness {
         return reasons;
     }
 
+    /** Defects that leave this node ready. */
+    synchronized List<NotReadyReason> reservations() {
+        String stale = persistence.staleBecause();
+        if (stale.isEmpty()) {
+            staleSince = null;
+            return List.of();
+        }
+        if (staleSince == null) {
+            staleSince = now();
+        }
+        return List.of(new NotReadyReason(
+                Cause.STALE_PERSISTENT_ENTRIES,
+                staleSince,
+                "the persistent entries of this node may be old: " + stale,
+                "GET /api/v1/raft: is there a leader, and does the lag shrink?",
+                Map.of()));
+    }
+
+    private Instant now() {
+        return wall.instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
     private void addCluster(List<NotReadyReason> reasons, String detail) {
         switch (membership.notReadyCause()) {
             case SAME_NAME -> add(reasons, Cause.SAME_NAME, detail, "the setting name of both processes", Map.of());
@@ -139,7 +166,7 @@ final class Readiness {
 
     private void add(
             List<NotReadyReason> reasons, Cause cause, String detail, String look, Map<String, String> waitingFor) {
-        Instant since = noticed.computeIfAbsent(cause, isNew -> wall.instant().truncatedTo(ChronoUnit.SECONDS));
+        Instant since = noticed.computeIfAbsent(cause, isNew -> now());
         reasons.add(new NotReadyReason(cause, since, detail, look, waitingFor));
     }
 }

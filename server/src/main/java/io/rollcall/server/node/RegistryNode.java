@@ -154,6 +154,11 @@ public final class RegistryNode implements NodeState, AutoCloseable {
     }
 
     @Override
+    public List<NotReadyReason> reservations() {
+        return readiness.reservations();
+    }
+
+    @Override
     public boolean mayBeRead() {
         return core.replica().isSynced() && eureka.isSynchronized() && persistence.mayBeRead();
     }
@@ -176,7 +181,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             }
             throw failed;
         }
-        persistence.start(wall, membership::ready, membership::urlOf);
+        persistence.start(wall, membership::ready, this::urlOf);
         if (warmUp != WarmUp.NONE) {
             // The node that a warm-up starts has no warm-up itself. It stores nothing, and serves no clients.
             persistence.warnOfFirstWrite();
@@ -197,6 +202,14 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             persistence.warmUpLater();
         }
         readiness.started();
+    }
+
+    /** The URL of a node for the commands that messages recommend. The peers may not name this node. */
+    private Optional<String> urlOf(String node) {
+        boolean isSelf = node.equals(config.get(Keys.NAME));
+        return membership
+                .urlOf(node)
+                .or(() -> isSelf ? Optional.of(HttpAddress.url(config, port())) : Optional.empty());
     }
 
     private void tick() {

@@ -62,6 +62,9 @@ final class StoreCatchUp {
     private void readBarrier() {
         CompletableFuture<?> unused = store.barrier().thenAccept(result -> {
             if (result instanceof ProposeResult.Committed) {
+                if (over) {
+                    log.info("the persistent entries are up to date now");
+                }
                 complete = true;
                 over = true;
                 caughtUp.complete(null);

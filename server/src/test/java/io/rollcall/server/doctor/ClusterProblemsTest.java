@@ -36,6 +36,26 @@ class ClusterProblemsTest {
     }
 
     @Test
+    void a_member_that_is_behind_says_how_far() {
+        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'b','staleBecause':null}"))
+                .isEmpty();
+        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'b','staleBecause':'it is 7 behind'}"))
+                .containsExactly(Finding.problem(
+                        "The persistent entries of node a may be old: it is 7 behind", "rollcall raft status"));
+    }
+
+    @Test
+    void a_member_with_other_entries_is_named() {
+        String members = "[{'name':'a','comparison':'SAME'},{'name':'b','comparison':'UNKNOWN'},"
+                + "{'name':'c','comparison':'DIFFERENT'}]";
+
+        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'a','members':" + members + "}"))
+                .extracting(Finding::what)
+                .containsExactly(
+                        "The persistent entries of node a differ from those of member c at the same log index");
+    }
+
+    @Test
     void a_missing_link_names_the_setting_that_is_wrong() {
         assertThat(problems(link("DOWN", "cannot connect"), "{}", "{'state':'NONE'}"))
                 .containsExactly(

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MemberCheckTest {
@@ -20,6 +21,27 @@ class MemberCheckTest {
         return new MemberCheck(
                 config("name=a", "raft.members=" + configured),
                 List.of(new NodeReport("http://a:1", none, none, raft)));
+    }
+
+    private static NodeReport node(String name, @Nullable String group) {
+        JsonNodeFactory json = JsonNodeFactory.instance;
+        return new NodeReport(
+                "http://" + name,
+                json.objectNode().put("node", name),
+                json.objectNode(),
+                json.objectNode().put("group", group));
+    }
+
+    @Test
+    void groups_that_were_formed_separately_are_found() {
+        NodeReport a = node("a", "01");
+
+        assertProblem(
+                new MemberCheck(config("name=a"), List.of(a, node("b", "02"), node("c", "01"))),
+                "The persistent entries are in Raft groups that were formed separately: a, c and b",
+                "keep one group; at each other node, run rollcall snapshot save --stale FILE, and restart it without its folder below data-dir");
+        assertThat(new MemberCheck(config("name=a"), List.of(a, node("b", null))).run())
+                .isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.rollcall.server.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.raft.Member;
@@ -21,6 +22,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +50,7 @@ class MemberOnItsOwnTest {
                 RaftEnvironment.of(InstantSource.system(), new SecureRandom()));
     }
 
-    private void commitInAGroupOfTwo() throws IOException {
+    private List<Member> commitInAGroupOfTwo() throws IOException {
         List<Member> members =
                 List.of(new Member("a", "127.0.0.1", Ports.free()), new Member("b", "127.0.0.1", Ports.free()));
         try (RaftStore a = member("a", members);
@@ -57,6 +59,7 @@ class MemberOnItsOwnTest {
                     () -> a.propose(Command.register(DB, Expected.ANYTHING)).join() instanceof ProposeResult.Committed);
             assertThat(b.status().members()).hasSize(2);
         }
+        return members;
     }
 
     @Test
@@ -66,6 +69,31 @@ class MemberOnItsOwnTest {
             Eventually.until(
                     "the persistent instance is readable",
                     () -> node.get("/eureka/apps/DB/db-1").status() == 200);
+        }
+    }
+
+    @Test
+    void a_restarted_member_is_ready_and_says_that_its_entries_may_be_old_until_it_has_caught_up() throws IOException {
+        List<Member> members = commitInAGroupOfTwo();
+        String list =
+                members.stream().map(one -> one.id() + "@" + one.address()).collect(Collectors.joining(","));
+        try (RunningNode node =
+                new RunningNode("name=a", "data-dir=" + directory, "raft.members=" + list, "start.warm-up=0s")) {
+            Eventually.until("ready", () -> node.get("/health/ready").status() == 200);
+            JsonNode reasons = node.get("/health/ready").json().path("reasons");
+            assertThat(reasons).hasSize(1);
+            assertThat(reasons.at("/0/cause").asText()).isEqualTo("STALE_PERSISTENT_ENTRIES");
+            assertThat(reasons.at("/0/detail").asText())
+                    .isEqualTo("the persistent entries of this node may be old: no leader has confirmed them since"
+                            + " this node started");
+            assertThat(node.get("/metrics").text()).containsPattern("(?m)^registry_raft_stale 1");
+
+            try (RaftStore b = member("b", members)) {
+                Eventually.until(
+                        "up to date", () -> node.get("/health/ready").text().equals("{\"status\":\"UP\"}"));
+                assertThat(node.get("/metrics").text()).containsPattern("(?m)^registry_raft_stale 0");
+                assertThat(b.status().members()).hasSize(2);
+            }
         }
     }
 }

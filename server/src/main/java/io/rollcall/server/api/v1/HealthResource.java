@@ -12,6 +12,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,16 +26,18 @@ public record HealthResource(NodeState state, boolean showsAddresses) {
     @Path("health/live")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, immediate = true)
     public Response live() {
-        return JsonResponse.of(json -> json.writeStringField("status", "UP"));
+        return up(json -> {});
     }
 
     @GET
     @Path("health/ready")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS, immediate = true)
     public Response ready() {
-        List<NotReadyReason> reasons = state.notReadyBecause();
-        if (reasons.isEmpty()) {
-            return live();
+        List<NotReadyReason> reasons = new ArrayList<>(state.notReadyBecause());
+        boolean isReady = reasons.isEmpty();
+        reasons.addAll(state.reservations());
+        if (isReady) {
+            return reasons.isEmpty() ? live() : up(json -> writeReasons(json, reasons));
         }
         Problem problem = Problem.notReady(reasons.get(0).detail());
         return unavailable(problem, Problem.CONTENT_TYPE, json -> {
@@ -75,6 +78,13 @@ public record HealthResource(NodeState state, boolean showsAddresses) {
             json.writeStringField("reason", problem.detail());
             writeReasons(json, reasons);
             json.writeEndObject();
+        });
+    }
+
+    private static Response up(JsonResponse.Writer<JsonGenerator> fields) {
+        return JsonResponse.of(json -> {
+            json.writeStringField("status", "UP");
+            fields.write(json);
         });
     }
 

@@ -56,6 +56,8 @@ public record RaftResource(PersistentEntries entries) {
             json.writeStringField("address", member.address().isEmpty() ? null : member.address());
             write(json, status.group().member(member.id()));
         });
+        json.writeStringField("group", status.group().identity().orElse(null));
+        json.writeBooleanField("diverged", status.group().diverged());
         json.writeNumberField("lag", status.group().lag());
         String stale = status.group().staleBecause();
         json.writeStringField("staleBecause", stale.isEmpty() ? null : stale);
@@ -85,6 +87,7 @@ public record RaftResource(PersistentEntries entries) {
                 "role",
                 member.role() == StoreStatus.Role.NONE ? null : member.role().name());
         json.writeBooleanField("reachable", member.reachable());
+        json.writeStringField("comparison", member.entries().name());
         if (member.lag().isPresent()) {
             json.writeNumberField("lag", member.lag().getAsLong());
         } else {
