@@ -76,7 +76,8 @@ final class EngineProperties {
     }
 
     private static void log(RaftProperties properties, RaftSettings settings) {
-        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
+        // The engine keeps up to four segments in memory, which the heap budget of a node does not count.
+        Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
         Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
         Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_LOG_ENTRY_BYTES));
         // Must be larger than the limit of the appender above.

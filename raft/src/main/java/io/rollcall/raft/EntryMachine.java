@@ -4,7 +4,8 @@ import io.rollcall.raft.agreement.Comparisons;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.EntryTable;
-import io.rollcall.raft.entry.SnapshotFile;
+import io.rollcall.raft.entry.HeapTooSmallException;
+import io.rollcall.raft.entry.SnapshotLoader;
 import io.rollcall.raft.entry.StoreCopy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,10 +125,10 @@ final class EntryMachine extends BaseStateMachine {
         }
         Path file = snapshot.getFile().getPath();
         try {
-            table.replace(SnapshotFile.read(file));
-        } catch (IllegalArgumentException damaged) {
-            supervisor.fail(String.valueOf(damaged.getMessage()));
-            throw new IOException(damaged);
+            SnapshotLoader.load(file, table);
+        } catch (IllegalArgumentException | HeapTooSmallException unusable) {
+            supervisor.fail(String.valueOf(unusable.getMessage()));
+            throw new IOException(unusable);
         }
         setLastAppliedTermIndex(snapshot.getTermIndex());
         comparisons.applied(snapshot.getIndex(), table.digest());

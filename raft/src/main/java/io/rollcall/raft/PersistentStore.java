@@ -1,7 +1,6 @@
 package io.rollcall.raft;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
@@ -67,8 +66,8 @@ public interface PersistentStore extends AutoCloseable {
     /** Passes a copy of all entries to {@code listener} before this method returns, and then every change in order. */
     void listen(AppliedListener listener);
 
-    /** Changes after {@code seq}, in order. Empty if some are no longer kept; the caller then needs a {@link #copy}. */
-    Optional<List<Applied>> since(long seq);
+    /** The key of each change after {@code seq}. Empty if some are no longer kept; the caller then needs a {@link #copy}. */
+    Optional<List<InstanceKey>> since(long seq);
 
     /** Takes a snapshot now and returns its seq. Fails if the snapshot cannot be written. */
     CompletableFuture<Long> snapshot();

@@ -1,5 +1,6 @@
 package io.rollcall.raft;
 
+import io.rollcall.raft.entry.HeapLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,13 @@ import java.util.random.RandomGenerator;
  * @param nodes returns the URL of a member's node, if known, for the commands that messages recommend
  */
 public record RaftEnvironment(
-        InstantSource clock, DiskSpace disk, RandomGenerator random, Function<String, Optional<String>> nodes) {
+        InstantSource clock,
+        DiskSpace disk,
+        RandomGenerator random,
+        Function<String, Optional<String>> nodes,
+        HeapLimit heap) {
     public RaftEnvironment(InstantSource clock, DiskSpace disk, RandomGenerator random) {
-        this(clock, disk, random, member -> Optional.empty());
+        this(clock, disk, random, member -> Optional.empty(), HeapLimit.NONE);
     }
 
     /** An environment with the real disk. */
@@ -28,7 +33,11 @@ public record RaftEnvironment(
     }
 
     public RaftEnvironment withNodes(Function<String, Optional<String>> urls) {
-        return new RaftEnvironment(clock, disk, random, urls);
+        return new RaftEnvironment(clock, disk, random, urls, heap);
+    }
+
+    public RaftEnvironment withHeap(HeapLimit limit) {
+        return new RaftEnvironment(clock, disk, random, nodes, limit);
     }
 
     @FunctionalInterface

@@ -5,7 +5,6 @@ import io.rollcall.raft.Lifecycle.Phase;
 import io.rollcall.raft.StoreStatus.MemberAt;
 import io.rollcall.raft.StoreStatus.Role;
 import io.rollcall.raft.StoreStatus.State;
-import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.Command;
@@ -36,7 +35,7 @@ public final class RaftStore implements PersistentStore {
     private static final Duration TIME_LIMIT_AT_START = Duration.ofSeconds(30);
 
     private final RaftSettings settings;
-    private final EntryTable table = new EntryTable();
+    private final EntryTable table;
     private final CallerLoop loop = new CallerLoop("raft-proposals");
 
     private final EngineSupervisor supervisor;
@@ -45,6 +44,7 @@ public final class RaftStore implements PersistentStore {
 
     private RaftStore(RaftSettings settings, RaftEnvironment environment) {
         this.settings = settings;
+        this.table = new EntryTable(environment.heap());
         this.supervisor = new EngineSupervisor(settings, environment, table, loop);
         this.proposals = new Proposals(loop, environment, new LogWriter(loop, supervisor));
     }
@@ -147,7 +147,7 @@ public final class RaftStore implements PersistentStore {
     }
 
     @Override
-    public Optional<List<Applied>> since(long seq) {
+    public Optional<List<InstanceKey>> since(long seq) {
         return table.since(seq);
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -26,13 +27,21 @@ record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail) {
     static SavedLog read(Path group, long upTo) throws IOException {
         Optional<SnapshotName> newest = newestSnapshot(group);
         List<LogEntryProto> tail = new ArrayList<>();
-        LogTail.read(
-                group,
-                EngineProperties.MAX_LOG_ENTRY_BYTES,
-                newest.map(SnapshotName::index).orElse(-1L),
-                upTo,
-                entry -> tail.add(parse(entry)));
+        readTail(group, newest.map(SnapshotName::index).orElse(-1L), upTo, tail::add);
         return new SavedLog(newest, tail);
+    }
+
+    /** Reads the entries after the index {@code after}, with one file in memory at a time. */
+    static void readTail(Path group, long after, long upTo, Consumer<LogEntryProto> reader) throws IOException {
+        LogTail.read(group, EngineProperties.MAX_LOG_ENTRY_BYTES, after, upTo, entry -> reader.accept(parse(entry)));
+    }
+
+    /** The batch of an entry; empty for an entry of the engine. */
+    static Optional<Batch> batch(LogEntryProto entry) {
+        return entry.hasStateMachineLogEntry()
+                ? Optional.of(BatchCodec.readBatch(
+                        entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer()))
+                : Optional.empty();
     }
 
     /** Copies the data of the entry once, where the usual way copies it twice. A log may have 100 MB. */
@@ -43,7 +52,7 @@ record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail) {
     }
 
     /** The newest complete snapshot. A snapshot is complete if its digest file exists. */
-    private static Optional<SnapshotName> newestSnapshot(Path group) throws IOException {
+    static Optional<SnapshotName> newestSnapshot(Path group) throws IOException {
         return SnapshotName.in(group).stream()
                 .filter(snapshot -> Files.exists(Path.of(snapshot.path() + ".md5")))
                 .max(Comparator.comparingLong(SnapshotName::index));
@@ -67,9 +76,8 @@ record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail) {
     /** The batches after the snapshot and up to the index {@code upTo}. */
     List<Batch> batches(long upTo) {
         return tail.stream()
-                .filter(entry -> entry.getIndex() <= upTo && entry.hasStateMachineLogEntry())
-                .map(entry -> entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer())
-                .map(BatchCodec::readBatch)
+                .filter(entry -> entry.getIndex() <= upTo)
+                .flatMap(entry -> batch(entry).stream())
                 .toList();
     }
 

@@ -192,8 +192,9 @@ class LoneStoreTest {
                     .containsExactlyElementsOf(
                             IntStream.rangeClosed(2, 21).mapToObj(Long::valueOf).toList());
             assertThat(store.since(19))
-                    .hasValueSatisfying(changes ->
-                            assertThat(changes).extracting(Applied::seq).containsExactly(20L, 21L));
+                    .hasValue(listener.changes().subList(18, 20).stream()
+                            .map(Applied::key)
+                            .toList());
         }
     }
 

@@ -28,6 +28,17 @@ public sealed interface Command {
         }
     }
 
+    /** The data that this command stores; empty if it has none. */
+    default Optional<EncodedInstance> statement() {
+        if (this instanceof Register register) {
+            return Optional.of(register.instance());
+        }
+        if (this instanceof Adopt adopt) {
+            return Optional.of(adopt.instance());
+        }
+        return this instanceof Update update ? Optional.of(update.instance()) : Optional.empty();
+    }
+
     static Command register(Instance instance, Expected expected) {
         return new Register(instance.key(), PersistentEntry.encode(instance), expected);
     }

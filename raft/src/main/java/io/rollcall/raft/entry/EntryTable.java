@@ -25,7 +25,9 @@ public final class EntryTable {
     static final int RECENT = 10_000;
 
     private final Map<InstanceKey, PersistentEntry> entries = new ConcurrentHashMap<>();
-    private final ArrayDeque<Applied> recent = new ArrayDeque<>();
+    /** The keys of the last changes. Their entries would keep replaced statements in memory. */
+    private final ArrayDeque<InstanceKey> recent = new ArrayDeque<>();
+
     private final Sessions sessions = new Sessions();
     private final List<AppliedListener> listeners = new ArrayList<>();
     private volatile long seq;
@@ -34,9 +36,23 @@ public final class EntryTable {
 
     private volatile TableDigest digest = TableDigest.EMPTY;
 
+    private final HeapLimit heap;
+    /** The heap of all entries. */
+    private long bytes;
+
+    public EntryTable() {
+        this(HeapLimit.NONE);
+    }
+
+    public EntryTable(HeapLimit heap) {
+        this.heap = heap;
+    }
+
     /**
      * Applies a batch and notifies the listeners. If the batch was applied before, the results are those of that time,
      * or none if the proposer no longer waits for them.
+     *
+     * @throws HeapTooSmallException before any change
      */
     public synchronized List<ProposeResult> apply(Batch batch) {
         if (batch.commands().isEmpty()) {
@@ -46,6 +62,10 @@ public final class EntryTable {
         if (before.isPresent()) {
             return before.get();
         }
+        long added = batch.commands().stream().mapToLong(this::addedBy).sum();
+        if (added > 0) {
+            requireRoom(bytes + added);
+        }
         List<ProposeResult> results = new ArrayList<>(batch.commands().size());
         List<Applied> changes = new ArrayList<>(batch.commands().size());
         for (Command command : batch.commands()) {
@@ -53,7 +73,7 @@ public final class EntryTable {
         }
         sessions.remember(batch.id(), results);
         updateDigest();
-        recent.addAll(changes);
+        changes.forEach(change -> recent.add(change.key()));
         while (recent.size() > RECENT) {
             recent.removeFirst();
         }
@@ -96,6 +116,7 @@ public final class EntryTable {
             return new ProposeResult.Committed(after.version(), seq); // The entry has the requested state already.
         }
         checksums += checksum(after) - checksum(before);
+        bytes += bytes(after) - bytes(before);
         seq = next;
         changes.add(new Applied(next, command.key(), after, command instanceof Command.Release ? before : null));
         return new ProposeResult.Committed(next, next);
@@ -106,6 +127,30 @@ public final class EntryTable {
         return before == null
                 ? new PersistentEntry(command.key(), instance, null, version, at, at)
                 : before.withInstance(instance, version, at);
+    }
+
+    private long addedBy(Command command) {
+        return command.statement()
+                .map(stated -> heap.bytes(command.key(), stated) - bytes(entries.get(command.key())))
+                .orElse(0L);
+    }
+
+    long bytes(@Nullable PersistentEntry entry) {
+        return entry == null ? 0 : heap.bytes(entry.key(), entry.encoded());
+    }
+
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    boolean hasRoom(long total) {
+        return heap.whyTooSmall(total).isEmpty();
+    }
+
+    void requireRoom(long total) {
+        heap.whyTooSmall(total).ifPresent(why -> {
+            throw new HeapTooSmallException(why);
+        });
     }
 
     private static long checksum(@Nullable PersistentEntry entry) {
@@ -151,18 +196,18 @@ public final class EntryTable {
         sessions.replace(copy.sessions());
         recent.clear();
         seq = copy.seq();
+        bytes = copy.entries().stream().mapToLong(this::bytes).sum();
         checksums = copy.entries().stream().mapToLong(TableDigest::checksum).sum();
         updateDigest();
         listeners.forEach(listener -> call(() -> listener.replaced(copy)));
     }
 
-    /** The changes after {@code after}; empty if some of them are no longer kept or were never received. */
-    public synchronized Optional<List<Applied>> since(long after) {
+    /** The key of each change after {@code after}; empty if some of them are no longer kept or were never received. */
+    public synchronized Optional<List<InstanceKey>> since(long after) {
         if (after > seq || after < seq - recent.size()) {
             return Optional.empty();
         }
-        return Optional.of(
-                recent.stream().filter(change -> change.seq() > after).toList());
+        return Optional.of(recent.stream().skip(recent.size() - (seq - after)).toList());
     }
 
     public synchronized void listen(AppliedListener listener) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
@@ -80,6 +81,11 @@ public final class SnapshotFile {
     }
 
     public static StoreCopy read(Path file) throws IOException {
+        return read(file, Optional::of);
+    }
+
+    /** @param keep returns what the copy contains for an entry of the file */
+    static StoreCopy read(Path file, Function<PersistentEntry, Optional<PersistentEntry>> keep) throws IOException {
         CRC32C sum = new CRC32C();
         try (InputStream raw = Files.newInputStream(file);
                 CheckedInputStream checked = new CheckedInputStream(new BufferedInputStream(raw, 1 << 16), sum);
@@ -94,7 +100,8 @@ public final class SnapshotFile {
             }
             List<PersistentEntry> entries = new ArrayList<>(Math.min(count, 1 << 16));
             for (int i = 0; i < count; i++) {
-                entries.add(read(from, "an entry", MAX_ENTRY_BYTES, EntryCodec::readEntry));
+                keep.apply(read(from, "an entry", MAX_ENTRY_BYTES, EntryCodec::readEntry))
+                        .ifPresent(entries::add);
             }
             int sessionCount = from.readInt();
             if (sessionCount < 0 || sessionCount > Sessions.MAX) {

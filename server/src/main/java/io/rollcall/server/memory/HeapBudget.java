@@ -25,6 +25,8 @@ public final class HeapBudget {
     /** Part of the budget that only peers can fill, for example when a partition ends. */
     private static final int PEER_RESERVE_PERCENT = 6;
 
+    private static final int HEAP_STEP_MIB = 64;
+
     private static final Share[] SHARES = Share.values();
 
     private final long heapBytes;
@@ -106,6 +108,42 @@ public final class HeapBudget {
     /** What Eureka servers, and instances that are known already, can add to the registry. */
     public long roomWithReserve() {
         return room(Share.REGISTRY) + percent(PEER_RESERVE_PERCENT);
+    }
+
+    /**
+     * What other nodes can add to the registry. They have accepted it, so it may also take what is guaranteed to the other
+     * shares, at the expense of the garbage collector.
+     */
+    public long roomForPeers() {
+        long room = limitBytes - used(Share.REGISTRY);
+        for (Share other : SHARES) {
+            if (other != Share.REGISTRY && !other.isDroppable()) {
+                room -= Math.max(0, used(other) - guaranteed(other));
+            }
+        }
+        return room;
+    }
+
+    /** Whether a registry of this size fits into the heap at all. */
+    public boolean canHold(long registryBytes) {
+        return registryBytes <= heapBytes - BASE_BYTES;
+    }
+
+    /** The value of {@code -Xmx} in MiB with which a registry of this size can still grow by a tenth. */
+    public static long heapMibFor(long registryBytes) {
+        int percent = 100 - PEER_RESERVE_PERCENT;
+        for (Share other : SHARES) {
+            percent -= other == Share.REGISTRY ? 0 : other.guaranteedPercent;
+        }
+        long bytes = BASE_BYTES + registryBytes * 110 / percent * 100 / BUDGET_PERCENT;
+        return (bytes / MIB / HEAP_STEP_MIB + 1) * HEAP_STEP_MIB;
+    }
+
+    /** The message of a node that cannot hold {@code what}, with which the registry has the given size. */
+    public String tooSmallFor(String what, long registryBytes) {
+        return "this node's heap of " + mib(heapBytes) + " MiB is too small for " + what + ": the registry takes "
+                + mib(registryBytes) + " MiB or more. Start it with -Xmx" + heapMibFor(registryBytes)
+                + "m in ROLLCALL_JAVA_OPTS";
     }
 
     /** Counts a refusal, and returns the message for the caller or the log. */

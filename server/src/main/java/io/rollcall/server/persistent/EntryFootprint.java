@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Estimates the heap that a persistent entry takes at a node, as {@link Footprint} does for ephemeral instances. */
 public final class EntryFootprint {
+    /** An entry's health check, and its second map. */
+    private static final int ADDED_BYTES = 100;
+
     private EntryFootprint() {}
 
     /** Returns 0 for null. */
@@ -17,6 +20,6 @@ public final class EntryFootprint {
 
     public static long of(InstanceKey key, EncodedInstance encoded) {
         // The view has a copy of its own of such a statement.
-        return Footprint.of(key, encoded) + (MergedChanges.lacksVip(encoded) ? Footprint.of(encoded) : 0);
+        return ADDED_BYTES + Footprint.of(key, encoded) + (MergedChanges.lacksVip(encoded) ? Footprint.of(encoded) : 0);
     }
 }

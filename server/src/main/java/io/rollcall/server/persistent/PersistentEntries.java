@@ -7,7 +7,6 @@ import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
@@ -28,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up persistent entries and proposes their changes. Thread-safe; look-ups take no lock. */
@@ -151,9 +149,7 @@ public final class PersistentEntries {
         if (from == null) {
             return seq == 0 ? Optional.of(Set.of()) : Optional.empty();
         }
-        return from.since(seq)
-                .map(applied ->
-                        applied.stream().map(Applied::key).collect(Collectors.toCollection(LinkedHashSet::new)));
+        return from.since(seq).map(LinkedHashSet::new);
     }
 
     public @Nullable PersistentStore store() {
@@ -170,21 +166,12 @@ public final class PersistentEntries {
             return refused();
         }
         InstanceKey key = command.key();
-        EncodedInstance stated = statement(command);
         PersistentEntry before = entry(key);
-        long added = stated == null ? 0 : EntryFootprint.of(key, stated) - EntryFootprint.of(before);
+        long added = command.statement()
+                .map(stated -> EntryFootprint.of(key, stated) - EntryFootprint.of(before))
+                .orElse(0L);
         boolean isNew = before == null && command instanceof Command.Register;
         return growth.ifAdmitted(key, added, isNew, () -> attributed(key, () -> to.propose(command)));
-    }
-
-    private static @Nullable EncodedInstance statement(Command command) {
-        if (command instanceof Command.Register register) {
-            return register.instance();
-        }
-        if (command instanceof Command.Adopt adopt) {
-            return adopt.instance();
-        }
-        return command instanceof Command.Update update ? update.instance() : null;
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HeapBudgetTest {
     private static final long MIB = 1 << 20;
@@ -64,6 +65,14 @@ class HeapBudgetTest {
 
         assertThat(budget.tryTake(Share.REGISTRY, room)).isTrue();
         assertThat(budget.room(Share.CACHED_ANSWERS)).isNegative();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 50, 200, 1_900, 19_000})
+    void the_heap_that_a_message_names_has_room_for_the_registry(long mib) {
+        HeapBudget larger = new HeapBudget(HeapBudget.heapMibFor(mib * MIB) * MIB);
+
+        assertThat(larger.capacity(Share.REGISTRY)).isBetween(mib * MIB, mib * MIB * 12 / 10 + 40 * MIB);
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.rollcall.raft.StoreStatus.Counts;
 import io.rollcall.raft.StoreStatus.Disk;
 import io.rollcall.raft.StoreStatus.Role;
 import io.rollcall.raft.StoreStatus.State;
-import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchId;
@@ -145,7 +144,7 @@ public final class MemoryStore implements PersistentStore {
     }
 
     @Override
-    public Optional<List<Applied>> since(long seq) {
+    public Optional<List<InstanceKey>> since(long seq) {
         return table.since(seq);
     }
 
