@@ -23,4 +23,9 @@ public interface Admission {
      * @throws io.rollcall.client.model.InvalidInstanceException if it is too large
      */
     default void admitGrown(int statementBytes) {}
+
+    /** The heap that tombstones of long leases may take. They stay for up to a day, and must leave room for instances. */
+    default long longTombstoneBytes() {
+        return Long.MAX_VALUE;
+    }
 }

@@ -4,11 +4,13 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.CutLeases;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Makes leases and live instances consistent with the records. To be called after each change of a record. */
@@ -24,6 +26,7 @@ record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordEx
             state.leases().adopt(lease);
         } else {
             state.leases().release(lease);
+            setOwned(lease, false);
         }
         expiry.endRetention(key);
         LiveInstance now = instance(record, lease, action);
@@ -95,7 +98,38 @@ record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordEx
     Lease startLease(InstanceKey key, EncodedInstance encoded, @Nullable LiveInstance before) {
         cutLeases.asked(key, encoded.lease());
         long serviceUp = before == null ? 0 : before.lease().serviceUpAtMillis();
-        return newLease(key, encoded, state.now(), state.wallMillis(), serviceUp);
+        long now = state.now();
+        Lease lease = newLease(key, encoded, now, state.wallMillis(), serviceUp);
+        InstanceRecord held = state.table().instance(key);
+        if (held == null) {
+            lease.setArrival(new Arrival(now));
+            setOwned(lease, true);
+        } else if (before != null) {
+            lease.setArrival(before.lease().arrival());
+            if (!before.lease().isHome()) {
+                setOwned(lease, cannotHaveCounted(before.lease(), held));
+            }
+        }
+        return lease;
+    }
+
+    /**
+     * Whether the former home cannot have counted an instance as a replacement yet. A client behind a load balancer
+     * registers at one node while it starts, and at another when it is UP.
+     */
+    private boolean cannotHaveCounted(Lease lease, InstanceRecord held) {
+        // This node may have learned of the registration late, so the time of the record must be recent as well.
+        long ageMillis = Math.max(
+                TimeUnit.NANOSECONDS.toMillis(state.now() - lease.arrivedAt()),
+                state.wallMillis() - held.version().life());
+        return lease.serviceUpAtMillis() == 0 || ageMillis < lease.duration().toMillis() / 2;
+    }
+
+    private static void setOwned(Lease lease, boolean owned) {
+        Arrival arrival = lease.arrival();
+        if (arrival != null) {
+            arrival.setOwned(owned);
+        }
     }
 
     /** Returns the lease for a record that was merged or written again: the previous one, if its terms are the same. */
@@ -115,7 +149,9 @@ record InstancePublisher(ReplicaState state, VisibilityScan visibility, RecordEx
             return lease;
         }
         long renewedAt = restarts ? now : lease.renewedAt();
-        return newLease(key, encoded, renewedAt, lease.registeredAtMillis(), lease.serviceUpAtMillis());
+        Lease next = newLease(key, encoded, renewedAt, lease.registeredAtMillis(), lease.serviceUpAtMillis());
+        next.setArrival(lease.arrival());
+        return next;
     }
 
     /** @param serviceUp when the instance was first UP; 0 if it never was before now */

@@ -2,6 +2,7 @@ package io.rollcall.replication;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.LongTombstones;
+import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RecordTable;
@@ -52,7 +53,8 @@ final class RecordExpiry {
                 state.longLease(tombstone.key()).toMillis(),
                 Math.min(stated, ReplicaSettings.LONGEST_LEASE_ALLOWED.toMillis()));
         if (millis > 0) {
-            longTombstones.keep(tombstone.key(), state.now() + TimeUnit.MILLISECONDS.toNanos(millis));
+            longTombstones.keep(
+                    tombstone.key(), state.now() + TimeUnit.MILLISECONDS.toNanos(millis), Footprint.of(tombstone));
         }
     }
 
@@ -93,8 +95,13 @@ final class RecordExpiry {
         return due;
     }
 
-    void collectTombstones() {
-        endLongLeases();
+    /** The heap that long tombstones need beyond their records. Any thread may call it. */
+    long bytes() {
+        return longTombstones.bytes();
+    }
+
+    void collectTombstones(long mostLongBytes) {
+        endLongLeases(mostLongBytes);
         long before = state.now() - state.settings().tombstoneTtl().toNanos();
         for (Aging old = tombstones.peek(); old != null && old.since <= before; old = tombstones.peek()) {
             tombstones.remove();
@@ -105,10 +112,10 @@ final class RecordExpiry {
         }
     }
 
-    /** Starts the usual retention time of the tombstones whose long lease is over. */
-    private void endLongLeases() {
+    /** Starts the usual retention time of the tombstones whose long lease is over, or for which there is no room. */
+    private void endLongLeases(long mostBytes) {
         long now = state.now();
-        for (InstanceKey key = longTombstones.takeEndingBy(now); key != null; key = longTombstones.takeEndingBy(now)) {
+        for (InstanceKey key : longTombstones.takeDue(now, mostBytes)) {
             InstanceRecord record = table.instance(key);
             if (record != null && !record.isLive()) {
                 tombstones.add(new Aging(record, now));

@@ -3,6 +3,7 @@ package io.rollcall.replication;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
@@ -32,6 +33,8 @@ record RecordMerger(
             return;
         }
         LiveInstance before = state.live().get(key);
+        // The first sync also brings instances that registered long ago.
+        boolean first = before == null && identity.isSynced() && state.table().instance(key) == null;
         if (!state.table().merge(arriving)) {
             return;
         }
@@ -47,6 +50,9 @@ record RecordMerger(
             writer.remove(instance, TombstoneReason.EVICT);
         } else {
             Lease lease = publisher.continueLease(instance, instance.requireEncoded(), before);
+            if (first) {
+                lease.setArrival(new Arrival(state.now()));
+            }
             publisher.publish(key, lease, state.live().nextAction(key));
         }
     }

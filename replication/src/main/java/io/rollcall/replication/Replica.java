@@ -111,7 +111,9 @@ public final class Replica {
         forwarding = new RenewalForwarding(state, publisher, writer, silentHomes, cluster, identity, merger);
         snapshot = new ReplicaSnapshot(state, coverage);
         Evictor evictor = new Evictor(leases, settings.selfPreservation(), forwarding::isClientWaiting);
-        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor);
+        ReplacementClaims claims = new ReplacementClaims(state, cluster);
+        HeldInstances held = new HeldInstances(state, writer, evictor, claims);
+        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
         protocol = new ReplicationProtocol(
                 lock,
                 table,
@@ -120,6 +122,7 @@ public final class Replica {
                 cluster,
                 silentHomes,
                 preservation,
+                claims,
                 forwarding,
                 new PeerStreams(state, publisher, coverage, cluster, identity, merger),
                 new PullSource(state, silentHomes, coverage, identity),
@@ -292,7 +295,7 @@ public final class Replica {
         visibility.tick();
         preservation.removeOrphans();
         expiry.takeLeftOverrides().forEach(writer::withdrawOverride);
-        expiry.collectTombstones();
+        expiry.collectTombstones(admission.longTombstoneBytes());
         coverage.tick();
         forwarding.tick();
         cluster.tick();
@@ -332,7 +335,7 @@ public final class Replica {
 
     /** The estimated heap of all instances, overrides and tombstones. Takes no lock. */
     public long bytes() {
-        return table.bytes();
+        return table.bytes() + expiry.bytes();
     }
 
     public ReplicationProtocol protocol() {

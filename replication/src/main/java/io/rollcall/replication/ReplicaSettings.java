@@ -33,6 +33,14 @@ public record ReplicaSettings(
                                 "How long the instances of a node that stopped answering without refusing connections stay listed, unless they renew at another node.")
                 Duration silentHome,
         @Setting(
+                        key = "self-preservation.longest-hold",
+                        value = "0s",
+                        min = "0s",
+                        max = "720h",
+                        meaning =
+                                "How long self-preservation holds an instance after its lease, if its application has another that is UP and renews; 0s for no limit.")
+                Duration longestHold,
+        @Setting(
                         key = "clock.max-skew",
                         value = "5m",
                         min = "0s",

@@ -77,6 +77,10 @@ public enum ReplicationCounter {
     REFUSED_FULL,
     /** Self-preservation started to hold back evictions. */
     SELF_PRESERVATION,
+    /** An instance that self-preservation held was evicted, because another has replaced it. */
+    HOLD_REPLACED,
+    /** An instance was evicted, because self-preservation had held it for {@code self-preservation.longest-hold}. */
+    HOLD_EXPIRED,
     /** Self-preservation held back the removal of orphans. */
     ORPHANS_PRESERVED,
     /** Instances of a home that fell silent without refusing connections stay listed beyond their lease. */

@@ -12,6 +12,7 @@ import io.rollcall.replication.wire.LaneItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.Collection;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class ReplicationProtocol {
     private final ClusterStatus cluster;
     private final SilentHomes silentHomes;
     private final SelfPreservation preservation;
+    private final ReplacementClaims claims;
     private final RenewalForwarding forwarding;
     private final PeerStreams streams;
     private final PullSource pulls;
@@ -40,6 +42,7 @@ public final class ReplicationProtocol {
             ClusterStatus cluster,
             SilentHomes silentHomes,
             SelfPreservation preservation,
+            ReplacementClaims claims,
             RenewalForwarding forwarding,
             PeerStreams streams,
             PullSource pulls,
@@ -51,6 +54,7 @@ public final class ReplicationProtocol {
         this.cluster = cluster;
         this.silentHomes = silentHomes;
         this.preservation = preservation;
+        this.claims = claims;
         this.forwarding = forwarding;
         this.streams = streams;
         this.pulls = pulls;
@@ -89,6 +93,21 @@ public final class ReplicationProtocol {
     /** Renews the instances that a peer forwards because this node is their home. */
     public PeerAnswer.Forwarded forwarded(NodeId sender, PeerRequest.Forward forward) {
         return lock.call(() -> forwarding.renew(sender, forward));
+    }
+
+    /** Sets the receiver of claims for another home. It must return quickly, and end each with {@link #claimsEnded}. */
+    public void onClaims(BiConsumer<NodeId, PeerRequest.Claims> sender) {
+        lock.run(() -> claims.onClaims(sender));
+    }
+
+    /** Processes the answer of a home to claims of this node. Null for no answer. */
+    public void claimsEnded(NodeId home, PeerRequest.Claims asked, PeerAnswer.@Nullable Verdicts answer) {
+        lock.run(() -> claims.ended(home, asked, answer));
+    }
+
+    /** Decides which instances of this node count as replacements of those that a peer holds. */
+    public PeerAnswer.Verdicts claimed(NodeId sender, PeerRequest.Claims asked) {
+        return lock.call(() -> claims.judge(sender, asked));
     }
 
     /** Counts another round of summaries, in which each peer receives {@link #summary()}. */

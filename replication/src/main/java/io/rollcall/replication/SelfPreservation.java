@@ -2,6 +2,7 @@ package io.rollcall.replication;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.HoldLog;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Removes instances whose client or home is gone, unless too many would go at once: then the network has probably
- * failed. At their home, {@link Evictor} decides by their leases. Instances of other homes become orphans if they were
+ * failed. At their home, {@link Evictor} decides by their leases, and
+ * {@link HeldInstances} ends the holds that are not needed. Instances of other homes become orphans if they were
  * hidden for {@link ReplicaSettings#orphanTtl}, because their home fell silent and no other node took them over; every
  * node that holds them removes them. Guarded by the {@link Replica}'s lock, except where stated.
  */
@@ -33,6 +35,8 @@ final class SelfPreservation {
     private final SilentHomes silentHomes;
     private final ClusterStatus cluster;
     private final Evictor evictor;
+    private final HeldInstances held;
+    private final HoldLog holdLog = new HoldLog();
 
     /** How many instances a home had when it fell silent. */
     private final Map<NodeId, Integer> vouchedFor = new HashMap<>();
@@ -48,24 +52,32 @@ final class SelfPreservation {
     private long lastTick;
 
     SelfPreservation(
-            ReplicaState state, RecordWriter writer, SilentHomes silentHomes, ClusterStatus cluster, Evictor evictor) {
+            ReplicaState state,
+            RecordWriter writer,
+            SilentHomes silentHomes,
+            ClusterStatus cluster,
+            Evictor evictor,
+            HeldInstances held) {
         this.state = state;
         this.writer = writer;
         this.silentHomes = silentHomes;
         this.cluster = cluster;
         this.evictor = evictor;
+        this.held = held;
         this.table = state.table();
     }
 
     void evict() {
         boolean active = evictor.protection().active();
-        for (InstanceKey evicted : evictor.tick(state.now(), state.wallMillis())) {
-            state.count(ReplicationCounter.EVICTED);
-            writer.remove(table.requireInstance(evicted), TombstoneReason.EVICT);
-        }
+        List<InstanceKey> expired = evictor.tick(state.now(), state.wallMillis());
+        expired.forEach(held::evict);
+        holdLog.removed(0, 0, expired.size());
+        holdLog.update(evictor.protection(), state.now());
         if (!active && evictor.protection().active()) {
             state.count(ReplicationCounter.SELF_PRESERVATION);
         }
+        HeldInstances.Removed removed = held.tick();
+        holdLog.removed(removed.replaced(), removed.timedOut(), 0);
     }
 
     void release() {

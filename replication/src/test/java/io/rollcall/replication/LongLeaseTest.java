@@ -62,6 +62,26 @@ class LongLeaseTest {
     }
 
     @Test
+    void long_tombstones_beyond_their_part_of_the_heap_stay_for_the_usual_time_only() {
+        node.replica.limitBy(new Admission() {
+            @Override
+            public long longTombstoneBytes() {
+                return 1_000;
+            }
+        });
+        for (int hours = 1; hours <= 5; hours++) {
+            node.register(up("h" + hours, 30, hours * 3_600));
+            node.cancel("h" + hours);
+        }
+        assertThat(node.replica.bytes()).isGreaterThan(2_000);
+
+        node.passSeconds(TOMBSTONE_SECONDS + 1);
+
+        assertThat(recordIds()).containsExactlyInAnyOrder("h4", "h5");
+        assertThat(node.replica.bytes()).isLessThanOrEqualTo(1_000);
+    }
+
+    @Test
     void a_doubled_lease_counts_with_its_whole_length() {
         TestNode doubling = TestNode.withEurekaDouble();
         doubling.register(up("a", 30, 600));

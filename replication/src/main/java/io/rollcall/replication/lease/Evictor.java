@@ -4,8 +4,9 @@ import io.rollcall.client.model.InstanceKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -30,12 +31,18 @@ public final class Evictor {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
+    private static final String KEPT_REASON = "self-preservation.longest-hold has removed others; these stay until that"
+            + " time is over for them and their application has an instance that renews";
+
     private final LeaseBook book;
     private final boolean selfPreservation;
     private final Predicate<Lease> isClientWaiting;
     private final List<Lease> overdue = new ArrayList<>();
     /** Expired leases whose clients are waiting for an answer from another node. */
     private final List<Lease> waiting = new ArrayList<>();
+
+    /** Overdue leases that stay although they are few, see {@link #keepRemaining}. */
+    private final Set<Lease> kept = new HashSet<>();
 
     private final ArrayDeque<Long> evictedAt = new ArrayDeque<>();
     private boolean released;
@@ -75,11 +82,13 @@ public final class Evictor {
             boolean tooMany = isTooMany(going, vouched);
             lastTooMany = tooMany ? now : lastTooMany;
             if (tooMany || mayStillReturn(now)) {
-                hold(going, vouched, wallMillis);
+                hold(reason(going, vouched), wallMillis);
                 return List.of();
             }
         }
-        return evict(now);
+        List<InstanceKey> evicted = evict(now);
+        hold(KEPT_REASON, wallMillis);
+        return evicted;
     }
 
     /** Whether {@code going} of {@code vouched} leases are too many to end within {@code WINDOW}. */
@@ -102,32 +111,73 @@ public final class Evictor {
         return protection;
     }
 
-    private void forgetRevived(long now) {
-        for (Iterator<Lease> held = overdue.iterator(); held.hasNext(); ) {
-            Lease lease = held.next();
-            if (!book.isCurrent(lease)) {
-                held.remove();
-            } else if (lease.dueAt() > now) {
-                held.remove();
-                book.file(lease);
-            }
-        }
+    /** The expired leases that self-preservation holds. */
+    public List<Lease> held() {
+        return protection.active() ? List.copyOf(overdue) : List.of();
     }
 
-    private void hold(int going, int vouched, long wallMillis) {
-        Protection before = protection;
-        List<InstanceKey> held = overdue.stream().map(Lease::key).toList();
+    /**
+     * Ends a held lease, unless it has ended or has just been renewed. This does not count towards the limit. Call
+     * {@link #heldEnded} after the last one.
+     */
+    public boolean endHeld(Lease lease, long now) {
+        return book.isCurrent(lease) && book.expire(lease, now);
+    }
+
+    /** Updates the {@link #protection()} after held leases have ended. */
+    public void heldEnded(long now) {
+        forgetRevived(now);
+        hold(protection.reason(), protection.sinceMillis());
+    }
+
+    /**
+     * Holds the present leases even if they become few. After a time limit has ended some, the last instances of other
+     * applications would otherwise follow.
+     */
+    public void keepRemaining() {
+        kept.addAll(overdue);
+    }
+
+    private void forgetRevived(long now) {
+        overdue.removeIf(lease -> {
+            boolean current = book.isCurrent(lease);
+            if (current && lease.dueAt() <= now) {
+                return false;
+            }
+            kept.remove(lease);
+            if (current) {
+                book.file(lease);
+            }
+            return true;
+        });
+    }
+
+    private static String reason(int going, int vouched) {
         String leases = going + " of " + vouched + " leases would end within " + WINDOW.toSeconds() + " s";
-        String reason = isTooMany(going, vouched)
+        return isTooMany(going, vouched)
                 ? leases + ", and no more than " + Math.max(ALWAYS, (int) (vouched * SHARE))
                         + " may: the network is likelier to be broken than that many instances"
                 : leases + "; others have just come back, and these are given the time to do so";
-        protection = new Protection(true, before.active() ? before.sinceMillis() : wallMillis, reason, held, List.of());
+    }
+
+    /** Reports the overdue leases as held, if there are any. */
+    private void hold(String reason, long wallMillis) {
+        Protection before = protection;
+        List<InstanceKey> held = overdue.stream().map(Lease::key).toList();
+        protection = held.isEmpty()
+                ? Protection.NONE
+                : new Protection(true, before.active() ? before.sinceMillis() : wallMillis, reason, held, List.of());
     }
 
     private List<InstanceKey> evict(long now) {
+        if (released) {
+            kept.clear();
+        }
         List<InstanceKey> evicted = new ArrayList<>();
         for (Lease lease : overdue) {
+            if (kept.contains(lease)) {
+                continue;
+            }
             if (book.expire(lease, now)) {
                 evicted.add(lease.key());
                 if (!released) {
@@ -137,8 +187,7 @@ public final class Evictor {
                 book.file(lease);
             }
         }
-        overdue.clear();
-        protection = Protection.NONE;
+        overdue.retainAll(kept);
         released = false;
         return evicted;
     }

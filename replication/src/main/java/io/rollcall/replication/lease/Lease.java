@@ -52,6 +52,9 @@ public final class Lease {
 
     private int place;
 
+    /** Null if this node did not see the first registration of the instance. Accessed only by the owner of the book. */
+    private @Nullable Arrival arrival;
+
     Lease(
             InstanceKey key,
             long durationNanos,
@@ -97,6 +100,19 @@ public final class Lease {
 
     void setHome(boolean isHome) {
         home = isHome;
+    }
+
+    public @Nullable Arrival arrival() {
+        return arrival;
+    }
+
+    public void setArrival(@Nullable Arrival newArrival) {
+        arrival = newArrival;
+    }
+
+    /** When the instance first registered, by the {@link ActiveClock}; 0 if that is unknown. */
+    public long arrivedAt() {
+        return arrival == null ? 0 : arrival.at();
     }
 
     boolean isFiled() {

@@ -158,6 +158,26 @@ final class PeerLinks {
         });
     }
 
+    /**
+     * Sends a request that earlier releases do not know. A failure therefore does not change the state of the link.
+     * {@code whenDone} runs on the loop, with the answer, or null if there is none.
+     */
+    void sendOptional(Link link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
+        PeerRequest.Kind kind = request.kind();
+        byte[] bytes = PeerCodec.encode(replica.self(), request);
+        link.sent(kind, bytes.length);
+        transport.send(
+                link.address,
+                kind,
+                bytes,
+                reply -> loop.execute(() -> {
+                    if (reply instanceof PeerReply.Answered answered) {
+                        link.received(kind, answered.answer().length);
+                    }
+                    whenDone.accept(decode(kind, reply).answer);
+                }));
+    }
+
     /** Either an answer, or why there is none that can be used. */
     private record Decoded(@Nullable FromPeer<PeerAnswer> answer, String failure) {}
 

@@ -3,6 +3,7 @@ package io.rollcall.replication.peer;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.Replica;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
@@ -66,6 +67,17 @@ public final class PeerReplicator {
             }
         });
         replica.protocol().onForward(new RenewalForwarder(replica, links, loop, settings.forwardTimeout())::offer);
+        replica.protocol().onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
+    }
+
+    private void claim(NodeId home, PeerRequest.Claims claims) {
+        Link link = links.to(home.name());
+        if (link == null || !link.isAnswering() || links.isStopped()) {
+            replica.protocol().claimsEnded(home, claims, null);
+            return;
+        }
+        links.sendOptional(link, claims, answer -> replica.protocol()
+                .claimsEnded(home, claims, answer == null ? null : (PeerAnswer.Verdicts) answer.message()));
     }
 
     /** Starts the first sync and the regular rounds. Call {@link #peers} first if there are any peers. */

@@ -62,6 +62,7 @@ final class PeerRequestHandler {
             case BUCKETS -> replica.protocol().list((PeerRequest.Buckets) request);
             case REPAIR -> replica.protocol().repair((PeerRequest.Repair) request);
             case FORWARD -> replica.protocol().forwarded(sender, (PeerRequest.Forward) request);
+            case CLAIM -> replica.protocol().claimed(sender, (PeerRequest.Claims) request);
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
         };
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * constants are measured with compressed references.
  */
 public final class Footprint {
-    private static final int INSTANCE_BYTES = 640;
+    private static final int INSTANCE_BYTES = 680;
 
     /** A tombstone or an override. */
     private static final int MARKER_BYTES = 300;

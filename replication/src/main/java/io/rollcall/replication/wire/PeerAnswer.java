@@ -113,6 +113,31 @@ public sealed interface PeerAnswer {
         }
     }
 
+    /** One verdict for each of the {@link PeerRequest.Claims}, in their order. */
+    record Verdicts(List<Verdict> verdicts) implements PeerAnswer {
+        public enum Verdict {
+            /** The instance counts as a replacement for the asking node, and for no other. */
+            GRANTED,
+            /** The instance is UP and has renewed for a lease, but is too old or has counted already. */
+            REFUSED,
+            /** The instance is not UP, has not renewed for a lease, has missed a renewal, or has another home. */
+            UNPROVEN
+        }
+
+        public Verdicts {
+            verdicts = List.copyOf(verdicts);
+        }
+
+        static Verdicts read(MessageReader in) throws IOException {
+            return new Verdicts(in.list("verdicts", WireLimits.LISTED, each -> Verdict.valueOf(each.name("verdict"))));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.list("verdicts", verdicts, (verdict, list) -> list.text("verdict", verdict.name()));
+        }
+    }
+
     /** The answering node's own digest. */
     record Root(DigestKey key, long root) implements PeerAnswer {
         static Root read(MessageReader in) throws IOException {

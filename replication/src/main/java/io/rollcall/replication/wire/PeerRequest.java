@@ -6,6 +6,7 @@ import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.record.Version;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,9 @@ public sealed interface PeerRequest {
         REPAIR("repair", 5, Repair.class, Repair::read, PeerAnswer.Repaired.class, PeerAnswer.Repaired::read),
         FORWARD("forward", 6, Forward.class, Forward::read, PeerAnswer.Forwarded.class, PeerAnswer.Forwarded::read),
         // 7 is not available: its answer would have the number of a declined request.
-        TOLD("told", 8, DeliveryQuery.class, DeliveryQuery::read, PeerAnswer.Watching.class, PeerAnswer.Watching::read);
+        TOLD("told", 8, DeliveryQuery.class, DeliveryQuery::read, PeerAnswer.Watching.class, PeerAnswer.Watching::read),
+        /** Earlier releases answer this kind with 404. */
+        CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.Verdicts.class, PeerAnswer.Verdicts::read);
 
         /** All kinds, without the copy that {@code values()} makes. */
         static final List<Kind> ALL = List.of(values());
@@ -179,6 +182,33 @@ public sealed interface PeerRequest {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.node("home", home).objects("renewals", renewals, Renewal::write);
+        }
+    }
+
+    /** Asks the home of instances to count them as replacements of instances that the sender holds. */
+    record Claims(List<Claim> claims) implements PeerRequest {
+        /** The instance must have first registered {@code within} this time. Zero only asks whether it renews. */
+        public record Claim(InstanceKey key, Duration within) {
+            private static Claim read(MessageReader in) throws IOException {
+                return new Claim(in.key(), Duration.ofNanos(in.natural("nanoseconds since its registration")));
+            }
+
+            private void write(MessageWriter out) throws IOException {
+                out.key("key", key).nanos("within", within);
+            }
+        }
+
+        public Claims {
+            claims = List.copyOf(claims);
+        }
+
+        private static Claims read(MessageReader in) throws IOException {
+            return new Claims(in.list("claims", WireLimits.LISTED, Claim::read));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.objects("claims", claims, Claim::write);
         }
     }
 

@@ -197,6 +197,8 @@ public final class MessageGenerator {
             case REPAIR -> new PeerRequest.Repair(vector(), some(this::record), some(this::name), some(this::name));
             case FORWARD ->
                 new PeerRequest.Forward(node(), some(() -> new PeerRequest.Forward.Renewal(key(), version())));
+            case CLAIM ->
+                new PeerRequest.Claims(some(() -> new PeerRequest.Claims.Claim(key(), Duration.ofNanos(natural()))));
             case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural());
         };
     }
@@ -222,6 +224,7 @@ public final class MessageGenerator {
             case DIGEST -> new PeerAnswer.Root(digestKey(), number());
             case BUCKETS -> new PeerAnswer.Listing(digestKey(), vector(), buckets(), some(this::listed));
             case REPAIR -> new PeerAnswer.Repaired(some(this::record));
+            case CLAIM -> new PeerAnswer.Verdicts(some(() -> any(List.of(PeerAnswer.Verdicts.Verdict.values()))));
             case FORWARD -> new PeerAnswer.Forwarded(some(this::result));
             case TOLD ->
                 new PeerAnswer.Watching(

@@ -23,6 +23,9 @@ public final class RegistryLimits implements Admission {
     /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
     private static final int REPETITION_BYTES = 256;
 
+    /** Part of the heap budget for tombstones of long leases: half of what is guaranteed to the registry. */
+    private static final int LONG_TOMBSTONE_PERCENT = 10;
+
     private final Replica replica;
     private final PersistentEntries entries;
     private final InstanceHistory history;
@@ -59,6 +62,11 @@ public final class RegistryLimits implements Admission {
         if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
             throw refusal(key, budget.refuse(Share.REGISTRY));
         }
+    }
+
+    @Override
+    public long longTombstoneBytes() {
+        return budget.limitBytes() / 100 * LONG_TOMBSTONE_PERCENT;
     }
 
     private RegistryFullException refusal(InstanceKey key, String why) {
