@@ -50,6 +50,9 @@ final class EntryAppender extends LogAppenderBase {
     /** Older entries than these may be no longer in memory. */
     private static final int RECENT = 100;
 
+    /** A heartbeat that cannot be sent stays due. */
+    private static final long MIN_PAUSE_MILLIS = 10;
+
     /** From a failed transfer of a snapshot to the next one. */
     private static final long TRANSFER_PAUSE_MILLIS = 1_000;
 
@@ -85,6 +88,7 @@ final class EntryAppender extends LogAppenderBase {
     private boolean beginsWithSnapshot;
 
     private final CommitNotices commits;
+    private final LeaderDisk disk;
 
     private volatile @Nullable GrpcAppender older;
 
@@ -97,6 +101,7 @@ final class EntryAppender extends LogAppenderBase {
             throw new IllegalStateException(unknown);
         }
         this.commits = new CommitNotices(this, link);
+        this.disk = new LeaderDisk(server, follower.getId());
         this.beginsWithSnapshot = leader.isFollowerBootstrapping(follower);
     }
 
@@ -189,18 +194,14 @@ final class EntryAppender extends LogAppenderBase {
                     // Makes the engine check the new member's progress. By itself it does so only while nobody writes.
                     getLeaderState().onFollowerSuccessAppendEntries(getFollower());
                 }
-                if (isRunning() && work.tryAcquire(pauseMillis(), TimeUnit.MILLISECONDS)) {
+                long pause = Math.max(MIN_PAUSE_MILLIS, getHeartbeatWaitTimeMs());
+                if (isRunning() && work.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
                     work.drainPermits();
                 }
             }
         } finally {
             endTransfer();
         }
-    }
-
-    /** Until the next heartbeat. Without a connection, that one stays due. */
-    private long pauseMillis() {
-        return Math.max(link.isOpen() ? 1 : 10, getHeartbeatWaitTimeMs());
     }
 
     /** Whether the follower is being added to the group, and has no vote yet. */
@@ -215,6 +216,8 @@ final class EntryAppender extends LogAppenderBase {
         } else if (!link.isOpen()) {
             endTransfer();
             CompletableFuture<?> unused = link.open().thenRun(work::release);
+        } else if (disk.hangs()) {
+            isFlowing = false;
         } else {
             sending.lock();
             try {

@@ -15,6 +15,8 @@ enum Fault {
      * followers elect the next leader.
      */
     HANG_DISK(true),
+    /** The leader's disk hangs until the others have elected a new leader. It then loses power. */
+    HANG_LEADER_DISK(true),
     /**
      * Separates the member from the others by links that refuse connections or drop data. Its clients still reach it.
      */

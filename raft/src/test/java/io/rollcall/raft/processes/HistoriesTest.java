@@ -45,7 +45,7 @@ class HistoriesTest {
     private static final int MANY = 10;
     private static final int READS = 8;
     private static final List<Fault> ANY = List.of(
-            Fault.PAUSE_LEADER, Fault.CUT_LEADER, Fault.KILL_LEADER, Fault.KILL_ALL, Fault.LOSE_POWER, Fault.HANG_DISK);
+            Fault.PAUSE_LEADER, Fault.CUT_LEADER, Fault.KILL_LEADER, Fault.KILL_ALL, Fault.LOSE_POWER, Fault.HANG_DISK, Fault.HANG_LEADER_DISK);
 
     private final Processes processes;
     private final ExecutorService asking = Executors.newFixedThreadPool(READS);
@@ -112,6 +112,12 @@ class HistoriesTest {
     void no_write_is_acknowledged_that_only_one_disk_has() throws Exception {
         processes.answerReads(Reads.BY_BARRIER);
         requireExplained(new HistoryRun(processes, SEED + HISTORIES, List.of(Fault.HANG_DISK)).run());
+    }
+
+    @Test
+    void a_leader_whose_disk_hangs_is_replaced() throws Exception {
+        processes.answerReads(Reads.BY_BARRIER);
+        requireExplained(new HistoryRun(processes, SEED + HISTORIES + 1, List.of(Fault.HANG_LEADER_DISK)).run());
     }
 
     private static void requireExplained(Result result) throws IOException {

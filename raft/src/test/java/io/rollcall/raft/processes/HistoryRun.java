@@ -191,6 +191,14 @@ final class HistoryRun {
                 processes.losePower(processes.ids());
                 processes.startMissing();
             }
+            case HANG_LEADER_DISK -> {
+                processes.hangDisk(leader);
+                trickle(10, () -> hasLeader(others));
+                goOnFor(50, 500);
+                processes.kill(leader);
+                processes.losePower(List.of(leader));
+                processes.startMissing();
+            }
             case HANG_DISK -> hangDisk(leader, others);
         }
         trickle(50, () -> hasLeader(processes.ids()));
@@ -208,10 +216,10 @@ final class HistoryRun {
         processes.hangDisk(hanging);
         // Each new connection makes the leader repeat the entries that the follower has only in its memory.
         for (int i = 0; i < 3; i++) {
-            goOnWithoutIt();
+            goOnFor(10, 700);
             processes.link(leader, hanging).reset();
         }
-        goOnWithoutIt();
+        goOnFor(10, 700);
         processes.kill(leader);
         processes.kill(hanging);
         processes.losePower(List.of(leader, hanging));
@@ -223,8 +231,12 @@ final class HistoryRun {
 
     /** Lets the clients go on, so that they ask the isolated member for values that have changed meanwhile. */
     private void goOnWithoutIt() {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200 + random.nextInt(1_000));
-        trickle(150, () -> System.nanoTime() > end);
+        goOnFor(150, 200 + random.nextInt(1_000));
+    }
+
+    private void goOnFor(int operations, long millis) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        trickle(operations, () -> System.nanoTime() > end);
     }
 
     /** Drops all data without an error, or refuses connections so that both sides notice at once. */
@@ -236,8 +248,7 @@ final class HistoryRun {
     private void hang(String id) {
         if (random.nextBoolean()) {
             processes.signal(id, "STOP");
-            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(random.nextInt(200));
-            trickle(20, () -> System.nanoTime() > end);
+            goOnFor(20, random.nextInt(200));
         }
     }
 
