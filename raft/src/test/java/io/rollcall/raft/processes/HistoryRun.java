@@ -214,12 +214,14 @@ final class HistoryRun {
         String hanging = followers.get(choice);
         processes.disturb(followers.get(1 - choice), TcpProxy::cut);
         processes.hangDisk(hanging);
+        long hung = System.nanoTime();
         // Each new connection makes the leader repeat the entries that the follower has only in its memory.
-        for (int i = 0; i < 3; i++) {
-            goOnFor(10, 700);
+        for (int i = 0; i < 12; i++) {
+            goOnFor(4, 200);
             processes.link(leader, hanging).reset();
         }
-        goOnFor(10, 700);
+        // Later changes may overwrite a lost one before any client reads it.
+        boolean isAcknowledged = recording.firstChangeAfter(hung).isPresent();
         processes.kill(leader);
         processes.kill(hanging);
         processes.losePower(List.of(leader, hanging));
@@ -227,6 +229,7 @@ final class HistoryRun {
         processes.start(hanging);
         trickle(100, () -> hasLeader(followers));
         processes.startMissing();
+        assertThat(isAcknowledged).as("a change was acknowledged while only one disk worked").isFalse();
     }
 
     /** Lets the clients go on, so that they ask the isolated member for values that have changed meanwhile. */

@@ -108,11 +108,13 @@ class KillsTest {
     private void hangFollowers() {
         String leader = processes.leader();
         processes.idsBut(leader).forEach(processes::hangDisk);
-        for (int i = 0; i < 3; i++) {
-            rest(300);
-            processes.disturb(leader, TcpProxy::reset);
+        long before = acknowledged();
+        for (int i = 0; i < 10; i++) {
+            rest(200);
+            processes.idsBut(leader).forEach(follower -> processes.link(leader, follower).reset());
         }
-        rest(300);
+        // The write that each writer had in flight may be on two disks.
+        assertThat(acknowledged() - before).as("writes acknowledged while only one disk worked").isLessThanOrEqualTo(WRITERS);
     }
 
     /** Kills all members at the same moment or one after the other. */
