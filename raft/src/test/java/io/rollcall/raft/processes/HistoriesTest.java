@@ -45,7 +45,13 @@ class HistoriesTest {
     private static final int MANY = 10;
     private static final int READS = 8;
     private static final List<Fault> ANY = List.of(
-            Fault.PAUSE_LEADER, Fault.CUT_LEADER, Fault.KILL_LEADER, Fault.KILL_ALL, Fault.LOSE_POWER, Fault.HANG_DISK, Fault.HANG_LEADER_DISK);
+            Fault.PAUSE_LEADER,
+            Fault.CUT_LEADER,
+            Fault.KILL_LEADER,
+            Fault.KILL_ALL,
+            Fault.LOSE_POWER,
+            Fault.HANG_DISK,
+            Fault.HANG_LEADER_DISK);
 
     private final Processes processes;
     private final ExecutorService asking = Executors.newFixedThreadPool(READS);

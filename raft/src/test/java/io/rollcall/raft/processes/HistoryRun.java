@@ -229,7 +229,9 @@ final class HistoryRun {
         processes.start(hanging);
         trickle(100, () -> hasLeader(followers));
         processes.startMissing();
-        assertThat(isAcknowledged).as("a change was acknowledged while only one disk worked").isFalse();
+        assertThat(isAcknowledged)
+                .as("a change was acknowledged while only one disk worked")
+                .isFalse();
     }
 
     /** Lets the clients go on, so that they ask the isolated member for values that have changed meanwhile. */

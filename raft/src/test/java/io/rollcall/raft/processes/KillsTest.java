@@ -3,7 +3,6 @@ package io.rollcall.raft.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.raft.processes.Processes.Status;
-import io.rollcall.testkit.TcpProxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,13 +107,19 @@ class KillsTest {
     private void hangFollowers() {
         String leader = processes.leader();
         processes.idsBut(leader).forEach(processes::hangDisk);
-        long before = acknowledged();
+        List<Long> before = writers.stream().map(KeyWriter::acknowledged).toList();
         for (int i = 0; i < 10; i++) {
             rest(200);
-            processes.idsBut(leader).forEach(follower -> processes.link(leader, follower).reset());
+            processes
+                    .idsBut(leader)
+                    .forEach(follower -> processes.link(leader, follower).reset());
         }
-        // The write that each writer had in flight may be on two disks.
-        assertThat(acknowledged() - before).as("writes acknowledged while only one disk worked").isLessThanOrEqualTo(WRITERS);
+        for (int i = 0; i < WRITERS; i++) {
+            // The write that was in flight may be on two disks.
+            assertThat(writers.get(i).acknowledged() - before.get(i))
+                    .as("writes acknowledged while only one disk worked")
+                    .isLessThanOrEqualTo(1);
+        }
     }
 
     /** Kills all members at the same moment or one after the other. */

@@ -14,8 +14,10 @@ import picocli.CommandLine.ParseResult;
  * never because a settings file changes.
  */
 record RaftCommand() implements Command {
-    /** The answer to {@code add} arrives only after the new member has caught up. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** The answer arrives when the new member has caught up. The leader gives up one that makes no progress. */
+    private static final Duration ADD_TIMEOUT = Duration.ofDays(1);
 
     @Override
     public CommandSpec spec() {
@@ -51,7 +53,7 @@ record RaftCommand() implements Command {
             return RecoverCommand.run(parsed, console);
         }
         String argument = NodeClient.path(parsed.matchedPositionalValue(0, ""));
-        NodeClient node = NodeClient.of(parsed, TIMEOUT);
+        NodeClient node = NodeClient.of(parsed, parsed.commandSpec().name().equals("add") ? ADD_TIMEOUT : TIMEOUT);
         JsonNode answer =
                 switch (parsed.commandSpec().name()) {
                     case "add" -> node.ask("POST", "raft/members?member=" + argument);
