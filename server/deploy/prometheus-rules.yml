@@ -126,6 +126,16 @@ groups:
           summary: "Garbage collections no longer free memory of {{ $labels.instance }}"
           runbook: docs/runbook.md#memory-is-high
 
+      - alert: RollcallHeapBudgetNearlyUsedUp
+        expr: >-
+          registry_heap_share_used_bytes{share=~"registry|connections"}
+          / registry_heap_share_capacity_bytes > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The heap budget of {{ $labels.instance }} has little room left in its share {{ $labels.share }}"
+          runbook: docs/runbook.md#the-heap-budget-is-nearly-used-up
+
       - alert: RollcallCertificateEnds
         # A short-lived certificate always ends within two weeks. The node warns only in its last quarter.
         expr: registry_tls_certificate_expiry_seconds < 14 * 86400 and on (job, instance) registry_tls_warnings > 0

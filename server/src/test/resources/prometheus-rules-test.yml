@@ -221,6 +221,24 @@ tests:
               summary: Garbage collections no longer free memory of a:8761
               runbook: docs/runbook.md#memory-is-high
 
+  - name: a registry that nears its share of the heap, beside a cache that may be full
+    interval: 1m
+    input_series:
+      - { series: 'registry_heap_share_used_bytes{job="rollcall", instance="a:8761", share="registry"}', values: '85x10' }
+      - { series: 'registry_heap_share_capacity_bytes{job="rollcall", instance="a:8761", share="registry"}', values: '100x10' }
+      - { series: 'registry_heap_share_used_bytes{job="rollcall", instance="a:8761", share="cached_answers"}', values: '10x10' }
+      - { series: 'registry_heap_share_capacity_bytes{job="rollcall", instance="a:8761", share="cached_answers"}', values: '10x10' }
+      - { series: 'registry_heap_share_used_bytes{job="rollcall", instance="b:8761", share="registry"}', values: '75x10' }
+      - { series: 'registry_heap_share_capacity_bytes{job="rollcall", instance="b:8761", share="registry"}', values: '100x10' }
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: RollcallHeapBudgetNearlyUsedUp
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", share: registry }
+            exp_annotations:
+              summary: The heap budget of a:8761 has little room left in its share registry
+              runbook: docs/runbook.md#the-heap-budget-is-nearly-used-up
+
   - name: a certificate that ends within two weeks
     interval: 15s
     input_series:

@@ -16,6 +16,7 @@ import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.WholeNumber;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.server.persistent.EntryFootprint;
 import java.io.IOException;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ public record BackupEntry(RegisteredInstance registered, long version) {
     long contentHash() {
         return 31 * EncodedInstance.of(instance()).contentHash()
                 + registered.registration().overriddenStatus().name().hashCode();
+    }
+
+    /** The estimated heap that the entry takes at a node. */
+    long heapBytes() {
+        return EntryFootprint.of(key(), EncodedInstance.of(instance()));
     }
 
     public BackupEntry withVersion(long other) {

@@ -11,26 +11,32 @@ import java.util.Set;
  * entry, so that large backups fit into memory. Not thread-safe.
  */
 public final class RestorePlan {
-    /** Hashes of the saved entries that the registry has not shown. */
-    private final Map<InstanceKey, Long> missing = new LinkedHashMap<>();
+    private record Saved(long hash, long heapBytes) {}
+
+    /** The saved entries that the registry has not shown. */
+    private final Map<InstanceKey, Saved> missing = new LinkedHashMap<>();
     /** Versions that the registry has of the entries that differ. */
     private final Map<InstanceKey, Long> changed = new LinkedHashMap<>();
+
+    /** The heap that the changed entries need beyond their present size. */
+    private long growthBytes;
 
     private int same;
     private int others;
 
     public void addSaved(BackupEntry entry) {
-        missing.put(entry.key(), entry.contentHash());
+        missing.put(entry.key(), new Saved(entry.contentHash(), entry.heapBytes()));
     }
 
     public void addPresent(BackupEntry entry) {
-        Long saved = missing.remove(entry.key());
+        Saved saved = missing.remove(entry.key());
         if (saved == null) {
             others++;
-        } else if (saved == entry.contentHash()) {
+        } else if (saved.hash == entry.contentHash()) {
             same++;
         } else {
             changed.put(entry.key(), entry.version());
+            growthBytes += Math.max(0, saved.heapBytes - entry.heapBytes());
         }
     }
 
@@ -47,6 +53,13 @@ public final class RestorePlan {
     /** Leaves the changed entries as they are. */
     public void keepChanged() {
         changed.clear();
+        growthBytes = 0;
+    }
+
+    /** The estimated heap that the restore adds at each node. */
+    public long addedBytes() {
+        return growthBytes
+                + missing.values().stream().mapToLong(Saved::heapBytes).sum();
     }
 
     /** Number of entries that are as they were saved. */

@@ -11,6 +11,8 @@ import io.rollcall.server.backup.RestorePlan;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import io.rollcall.server.files.TextFile;
+import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.function.Consumer;
  */
 record SnapshotRestore(NodeClient node, Path file, Console console, boolean json) {
     private static final int MAX_NAMES = 20;
+    private static final double MIB = 1 << 20;
 
     /** @param missingOnly whether entries that have changed since stay as they are */
     int run(boolean dryRun, boolean missingOnly) {
@@ -45,6 +48,7 @@ record SnapshotRestore(NodeClient node, Path file, Console console, boolean json
         if (missingOnly) {
             plan.keepChanged();
         }
+        requireRoom(plan);
         RestoreSender sender = new RestoreSender(
                 node, console, plan.missing().size() + plan.changed().size());
         if (!dryRun) {
@@ -58,6 +62,30 @@ record SnapshotRestore(NodeClient node, Path file, Console console, boolean json
             printResult(dryRun, sender);
         }
         return sender.left().isEmpty() ? 0 : CommandFailedException.REFUSED;
+    }
+
+    /** Refuses a restore that the node's limits would stop halfway. Nodes of earlier releases report no limits. */
+    private void requireRoom(RestorePlan plan) {
+        JsonNode cluster = node.ask("GET", "cluster");
+        int instances = cluster.path("roomForInstances").asInt(Integer.MAX_VALUE);
+        if (plan.missing().size() > instances) {
+            throw CommandFailedException.refused("nothing was restored: the file adds "
+                    + entries(plan.missing().size()) + ", and limits.instances of " + node + " allows " + instances
+                    + " more; raise it on every node");
+        }
+        JsonNode share = cluster.path("heap").path("shares").path(Share.REGISTRY.label());
+        long used = share.path("usedBytes").asLong();
+        long room = Math.max(0, share.path("capacityBytes").asLong(Long.MAX_VALUE) - used);
+        long added = plan.addedBytes();
+        if (added > room) {
+            throw CommandFailedException.refused(String.format(
+                    Locale.ROOT,
+                    "nothing was restored: the entries need %.1f MiB of the heap budget, and %s has %.1f MiB left; start every node with -Xmx%dm or more in ROLLCALL_JAVA_OPTS",
+                    added / MIB,
+                    node,
+                    room / MIB,
+                    HeapBudget.heapMibFor(used + added)));
+        }
     }
 
     private Head readFile(Consumer<BackupEntry> receiver) {

@@ -149,7 +149,7 @@ public final class HeapBudget {
     /** Counts a refusal, and returns the message for the caller or the log. */
     public String refuse(Share share) {
         account(share).refusals.increment();
-        return "the heap budget has no room for more " + share.description + ": they use " + mib(used(share)) + " of "
+        return "the heap budget has no room for more " + share.description() + ": they use " + mib(used(share)) + " of "
                 + mib(capacity(share)) + " MiB. The budget follows from this node's heap of " + mib(heapBytes)
                 + " MiB; raise it with -Xmx in ROLLCALL_JAVA_OPTS";
     }

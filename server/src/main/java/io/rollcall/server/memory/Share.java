@@ -25,11 +25,11 @@ public enum Share {
     /** Removed instances that deltas still list. */
     DELTAS("removed instances in deltas", 2, 25),
 
-    HISTORY("the history of instances", 2, 2),
+    HISTORY("events of instances", 2, 2),
 
     CACHED_ANSWERS("cached answers", 6, 100);
 
-    final String description;
+    private final String description;
     final int guaranteedPercent;
     final int maxPercent;
 
@@ -45,6 +45,11 @@ public enum Share {
      */
     boolean isDroppable() {
         return compareTo(DELTAS) >= 0;
+    }
+
+    /** The content in words, as a plural. */
+    public String description() {
+        return description;
     }
 
     /** The name in metrics and reports. */

@@ -59,6 +59,7 @@ public record MetricsResource(MetricsRegistry metrics) {
                 new RaftMetrics(registry.entries()),
                 new HealthCheckMetrics(registry.entries()),
                 new LimitMetrics(registry.replica().counters(), times, watches, connections, access, gate),
+                new HeapMetrics(registry.budget()),
                 new ProcessMetrics())));
     }
 

@@ -7,6 +7,7 @@ import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.StoreStatus;
 import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.server.config.Config;
+import io.rollcall.server.persistent.EntryHeap;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -52,7 +53,10 @@ final class Persistence implements AutoCloseable {
             return;
         }
         RaftStore store = RaftStore.open(
-                settings.get(), RaftEnvironment.of(wall, new SecureRandom()).withNodes(nodes));
+                settings.get(),
+                RaftEnvironment.of(wall, new SecureRandom())
+                        .withNodes(nodes)
+                        .withHeap(new EntryHeap(core.budget(), core.replica())));
         EntryHealthChecks checks = new EntryHealthChecks(config, core.replica(), store, ready);
         StoreCatchUp catchUp = new StoreCatchUp(config, store, loop);
         started = new Started(store, checks, catchUp);

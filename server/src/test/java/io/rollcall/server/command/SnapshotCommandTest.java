@@ -8,7 +8,10 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.http.SteeredNode;
+import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
 import io.rollcall.server.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.JsonText;
@@ -88,6 +91,28 @@ class SnapshotCommandTest {
                         .isEqualTo(entry(node, id).override());
             }
             assertThat(entry(other, "db-2").instance().metadata()).containsKey("rollcall.registered-from");
+        }
+    }
+
+    @Test
+    void a_restore_without_room_for_all_entries_restores_none() {
+        persist(node, "db-1");
+        persist(node, "db-2");
+        save();
+        try (SteeredNode few = new SteeredNode("limits.instances=1");
+                SteeredNode small = new SteeredNode()) {
+            HeapBudget budget = small.registry.budget();
+            budget.take(
+                    Share.REGISTRY,
+                    budget.room(Share.REGISTRY) - node.registry.entries().bytes() * 3 / 4);
+
+            CommandRun tooMany = run(few, "restore");
+            CommandRun tooLarge = run(small, "restore");
+
+            assertThat(tooMany.err()).contains("adds 2 entries", "limits.instances", "allows 1 more");
+            assertThat(tooLarge.err()).contains("heap budget", "-Xmx");
+            assertThat(List.of(tooMany.code(), tooLarge.code())).containsOnly(CommandFailedException.REFUSED);
+            assertThat(few.registry.size() + small.registry.size()).isZero();
         }
     }
 

@@ -63,6 +63,20 @@ class RegistryLimitsTest {
     }
 
     @Test
+    void metrics_and_the_cluster_report_show_the_share_of_the_registry() {
+        try (SteeredNode node = new SteeredNode()) {
+            fill(node, 0);
+            register(node, sized("new", 10), "").expect(503);
+
+            assertThat(node.get("/metrics").text()).contains("registry_heap_refusals_total{share=\"registry\"} 1.0");
+            assertThat(node.json("/api/v1/cluster")
+                            .at("/heap/shares/registry/usedBytes")
+                            .asLong())
+                    .isEqualTo(used(node));
+        }
+    }
+
+    @Test
     void a_eureka_server_may_use_the_reserve() {
         try (SteeredNode node = new SteeredNode()) {
             fill(node, 0);

@@ -15,6 +15,9 @@ import io.rollcall.server.eurekapeers.EurekaReport;
 import io.rollcall.server.http.RoutePolicy;
 import io.rollcall.server.http.WorkerPool;
 import io.rollcall.server.measurement.HeapUse;
+import io.rollcall.server.memory.HeapBudget;
+import io.rollcall.server.memory.Share;
+import io.rollcall.server.registry.Registry;
 import io.rollcall.server.tls.CertificateNames;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -29,9 +32,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the cluster as this node sees it, for operators, tools and the web page. */
+/**
+ * The state of the cluster as this node sees it, for operators, tools and the web page.
+ *
+ * @param maxInstances the setting {@code limits.instances}
+ */
 @Path(NativeApi.BASE + "/cluster")
-public record ClusterResource(Supplier<ClusterReport> current, @Nullable AccessControl access) {
+public record ClusterResource(
+        Supplier<ClusterReport> current, @Nullable AccessControl access, Registry registry, int maxInstances) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response cluster() {
@@ -51,14 +59,29 @@ public record ClusterResource(Supplier<ClusterReport> current, @Nullable AccessC
             writeEureka(json, report.eureka());
             writeAccess(json);
             writeTls(json, report.tls().certificate());
-            HeapUse heap = HeapUse.now();
-            json.writeObjectFieldStart("heap");
-            json.writeNumberField("liveBytes", heap.liveBytes());
-            json.writeNumberField("maxBytes", heap.maxBytes());
-            json.writeEndObject();
+            writeHeap(json);
+            json.writeNumberField("roomForInstances", Math.max(0, maxInstances - registry.size()));
             JsonResponse.writeStrings(json, "warnings", warnings(report));
             JsonResponse.writeCounts(json, "counters", view.counters());
         });
+    }
+
+    private void writeHeap(JsonGenerator json) throws IOException {
+        HeapUse heap = HeapUse.now();
+        HeapBudget budget = registry.budget();
+        json.writeObjectFieldStart("heap");
+        json.writeNumberField("liveBytes", heap.liveBytes());
+        json.writeNumberField("maxBytes", heap.maxBytes());
+        json.writeNumberField("budgetBytes", budget.limitBytes());
+        json.writeObjectFieldStart("shares");
+        for (Share share : Share.values()) {
+            json.writeObjectFieldStart(share.label());
+            json.writeNumberField("usedBytes", budget.used(share));
+            json.writeNumberField("capacityBytes", budget.capacity(share));
+            json.writeEndObject();
+        }
+        json.writeEndObject();
+        json.writeEndObject();
     }
 
     private List<String> warnings(ClusterReport report) {

@@ -48,7 +48,7 @@ public final class NativeApi {
                 new ProtectionResource(registry),
                 new RaftResource(registry.entries()),
                 new BackupResource(registry, wall),
-                new ClusterResource(cluster, access),
+                new ClusterResource(cluster, access, registry, config.get(Keys.LIMIT_INSTANCES)),
                 new IdentityResource(),
                 new VersionResource(config.get(Keys.NAME)),
                 new OpenApiResource(),
