@@ -32,7 +32,7 @@ public record Launcher(String words) {
         return new Launcher(program + " -jar " + absolute(Path.of(classPath)));
     }
 
-    /** Whether the word {@code java} starts this one. */
+    /** Whether the shell finds this JVM by the name {@code java}. */
     private static boolean isInPath(Path java, String path) {
         Optional<Path> found = Arrays.stream(path.split(File.pathSeparator, -1))
                 .map(folder -> Path.of(folder, "java"))
