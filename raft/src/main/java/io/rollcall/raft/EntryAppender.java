@@ -37,9 +37,6 @@ import org.slf4j.LoggerFactory;
  * Sends the leader's entries, heartbeats and snapshots to one follower. The thread that appends an entry to the log also
  * sends it, while the disk writes it. This appender's own thread connects, sends snapshots and entries that must be read
  * from the disk, and sends heartbeats while nothing else happens.
- *
- * <p>After a refusal, a lost request or a snapshot, a new <i>round</i> begins at another index. It sends no entry until a
- * heartbeat has shown that the follower has the one before. Refusals and losses of earlier rounds are ignored.
  */
 final class EntryAppender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(EntryAppender.class);
@@ -52,9 +49,6 @@ final class EntryAppender extends LogAppenderBase {
 
     /** A heartbeat that cannot be sent stays due. */
     private static final long MIN_PAUSE_MILLIS = 10;
-
-    /** From a failed transfer of a snapshot to the next one. */
-    private static final long TRANSFER_PAUSE_MILLIS = 1_000;
 
     private static final long NONE = Long.MAX_VALUE;
 
@@ -71,22 +65,8 @@ final class EntryAppender extends LogAppenderBase {
     /** Whether any thread may send. Otherwise the own thread has something to do first. */
     private volatile boolean isFlowing;
 
-    /** Guarded by the lock, like the next field. */
-    private int round;
-    /** Whether the round's first heartbeat is due at once. */
-    private boolean isProbeDue;
-    /** The last round in which the follower has accepted a request. */
-    private final AtomicInteger confirmedRound = new AtomicInteger();
-    /** What the answers have asked for since the holder of the lock last looked. */
-    private final AtomicReference<@Nullable Resend> resend = new AtomicReference<>();
-
-    /** Used by the own thread, like the next two fields. */
-    private @Nullable SnapshotTransfer transfer;
-
-    private Timestamp nextTransfer = Timestamp.currentTime();
-    /** A new member begins with the snapshot, which is mostly smaller than the log. */
-    private boolean beginsWithSnapshot;
-
+    private final SendingRounds rounds;
+    private final SnapshotSender snapshots;
     private final CommitNotices commits;
     private final LeaderDisk disk;
 
@@ -102,19 +82,8 @@ final class EntryAppender extends LogAppenderBase {
         }
         this.commits = new CommitNotices(this, link);
         this.disk = new LeaderDisk(server, follower.getId());
-        this.beginsWithSnapshot = leader.isFollowerBootstrapping(follower);
-    }
-
-    /**
-     * The follower needs the entries again.
-     *
-     * @param hasForgotten whether the follower lacks entries that it had confirmed
-     */
-    private record Resend(int round, long from, boolean hasForgotten) {
-        /** The one of the later round, or else the one that begins earlier. */
-        Resend or(@Nullable Resend other) {
-            return other == null || round > other.round || (round == other.round && from < other.from) ? this : other;
-        }
+        this.rounds = new SendingRounds(follower, server.getRaftLog());
+        this.snapshots = new SnapshotSender(this, link, rounds, work::release);
     }
 
     CommitNotices commits() {
@@ -200,29 +169,29 @@ final class EntryAppender extends LogAppenderBase {
                 }
             }
         } finally {
-            endTransfer();
+            snapshots.abort();
         }
     }
 
     /** Whether the follower is being added to the group, and has no vote yet. */
-    private boolean isJoining() {
+    boolean isJoining() {
         return getLeaderState().isFollowerBootstrapping(getFollower());
     }
 
     private void step() throws IOException {
         if (link.isOlder()) {
-            endTransfer();
+            snapshots.abort();
             runOlder();
         } else if (!link.isOpen()) {
-            endTransfer();
+            snapshots.abort();
             CompletableFuture<?> unused = link.open().thenRun(work::release);
         } else if (disk.hangs()) {
             isFlowing = false;
         } else {
             sending.lock();
             try {
-                followAnswers();
-                isFlowing = !sendSnapshot();
+                rounds.followAnswers();
+                isFlowing = !snapshots.advance();
             } finally {
                 send(true);
             }
@@ -243,7 +212,7 @@ final class EntryAppender extends LogAppenderBase {
             CompletableFuture<?> unused = other.stopAsync();
             sending.lock();
             try {
-                beginRound(getFollower().getMatchIndex() + 1);
+                rounds.begin(getFollower().getMatchIndex() + 1);
             } finally {
                 sending.unlock();
             }
@@ -254,7 +223,7 @@ final class EntryAppender extends LogAppenderBase {
     private void send(boolean own) {
         try {
             isAsked = false;
-            followAnswers();
+            rounds.followAnswers();
             while (isRunning() && sendNext(own)) {
                 // All is in the condition.
             }
@@ -267,37 +236,10 @@ final class EntryAppender extends LogAppenderBase {
         }
     }
 
-    private void followAnswers() {
-        Resend asked = resend.getAndSet(null);
-        if (asked == null || asked.round != round) {
-            return;
-        }
-        FollowerInfo follower = getFollower();
-        if (asked.hasForgotten) {
-            log.warn(
-                    "the member {} lacks entries that it had confirmed, and gets them again from {} on. Was its data"
-                            + " directory restored from a copy?",
-                    getFollowerId(),
-                    asked.from);
-            // The only method of the engine that lowers the match index.
-            follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
-        }
-        beginRound(Math.max(asked.from, follower.getMatchIndex() + 1));
-    }
-
-    private void beginRound(long from) {
-        long next = Math.min(from, getRaftLog().getNextIndex());
-        // A refused heartbeat is not repeated at once, or a follower that always refuses would cause a busy loop.
-        isProbeDue = confirmedRound.get() == round || next != getFollower().getNextIndex();
-        getFollower().setNextIndex(next);
-        round++;
-    }
-
     /** Returns whether more may have to be sent. */
     private boolean sendNext(boolean own) throws IOException {
         long next = getFollower().getNextIndex();
-        if (isProbeDue || getHeartbeatWaitTimeMs() <= 0) {
-            isProbeDue = false;
+        if (rounds.takeProbe() || getHeartbeatWaitTimeMs() <= 0) {
             resetHeartbeatTrigger();
             send(List.of(), getPrevious(next));
             return true;
@@ -310,7 +252,7 @@ final class EntryAppender extends LogAppenderBase {
         long end = getRaftLog().getNextIndex();
         if (next >= end
                 || !isFlowing
-                || confirmedRound.get() != round
+                || !rounds.maySendEntries()
                 || unansweredBytes.get() >= MAX_UNANSWERED_BYTES) {
             return false;
         }
@@ -323,7 +265,12 @@ final class EntryAppender extends LogAppenderBase {
         return true;
     }
 
-    /** Whether only a snapshot can bring the follower to the entry {@code next}. */
+    /** Whether only a snapshot can bring the follower to its next entry. */
+    boolean isNextPurged() {
+        long next = getFollower().getNextIndex();
+        return isPurged(next, getPrevious(next));
+    }
+
     private boolean isPurged(long next, @Nullable TermIndex previous) {
         return previous == null
                 && (next > RaftLog.LEAST_VALID_LOG_INDEX || getRaftLog().getTermIndex(next) == null);
@@ -366,7 +313,7 @@ final class EntryAppender extends LogAppenderBase {
         long before = previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex();
         boolean isAtEnd = before + entries.size() + 1 >= getRaftLog().getNextIndex();
         Sent sent = new Sent(
-                round, getFollower().getMatchIndex(), before, first, isAtEnd, bytes.length, Timestamp.currentTime());
+rounds.current(), getFollower().getMatchIndex(), before, first, isAtEnd, bytes.length, Timestamp.currentTime());
         unansweredBytes.addAndGet(sent.bytes);
         CompletableFuture<?> unused = link.request(MemberCall.APPEND.kind(), bytes)
                 .whenComplete((answer, failure) -> receive(sent, answer, failure));
@@ -380,10 +327,6 @@ final class EntryAppender extends LogAppenderBase {
      */
     private record Sent(int round, long matched, long previous, long first, boolean isAtEnd, int bytes, Timestamp at) {}
 
-    private void ask(Resend again) {
-        resend.updateAndGet(again::or);
-    }
-
     private void receive(Sent sent, byte @Nullable [] answer, @Nullable Throwable failure) {
         unansweredBytes.addAndGet(-sent.bytes);
         try {
@@ -391,7 +334,7 @@ final class EntryAppender extends LogAppenderBase {
                 // The own thread goes on when the next heartbeat is due.
                 isFlowing = false;
                 if (sent.first != NONE) {
-                    ask(new Resend(sent.round, sent.first, false));
+                    rounds.lost(sent.round, sent.first);
                 }
                 log.debug("no answer from {}", getFollowerId(), failure);
                 return;
@@ -413,9 +356,7 @@ final class EntryAppender extends LogAppenderBase {
         if (reply.getResult() == AppendResult.SUCCESS) {
             accepted(sent, reply);
         } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
-            // The follower cannot compare entries before its commit index, because it may have purged them.
-            long from = Math.max(reply.getNextIndex(), reply.getFollowerCommit() + 1);
-            ask(new Resend(sent.round, from, from <= sent.matched));
+            rounds.refused(sent.round, sent.matched, reply);
             work.release();
         } else if (onFollowerTerm(reply.getTerm())) {
             return;
@@ -426,10 +367,9 @@ final class EntryAppender extends LogAppenderBase {
 
     private void accepted(Sent sent, AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
-        confirmedRound.accumulateAndGet(sent.round, Math::max);
+        rounds.accepted(sent.round);
         // A heartbeat shows that the logs are equal up to its previous entry, but not that the follower has forced
-        // them.
-        // Its committed entries are on the disks of a majority anyway.
+        // them. Its committed entries are on the disks of a majority anyway.
         long committed = Math.min(Math.max(sent.previous, reply.getMatchIndex()), reply.getFollowerCommit());
         getLeaderState().onFollowerCommitIndex(follower, committed);
         boolean hasMore = follower.updateMatchIndex(Math.max(reply.getMatchIndex(), committed));
@@ -464,47 +404,5 @@ final class EntryAppender extends LogAppenderBase {
         } else {
             triggerHeartbeat();
         }
-    }
-
-    /** Goes on with the snapshot, and returns whether the follower still needs one. Only the own thread calls. */
-    private boolean sendSnapshot() {
-        try {
-            SnapshotTransfer running = transfer;
-            if (running == null) {
-                SnapshotInfo snapshot = getServer().getStateMachine().getLatestSnapshot();
-                long next = getFollower().getNextIndex();
-                if (snapshot == null || !(beginsWithSnapshot || isPurged(next, getPrevious(next)))) {
-                    beginsWithSnapshot = false;
-                    return false;
-                }
-                if (nextTransfer.elapsedTimeMs() < 0) {
-                    return true;
-                }
-                running = new SnapshotTransfer(this, link, snapshot, work::release);
-                transfer = running;
-            }
-            if (!running.advance()) {
-                return true;
-            }
-            beginsWithSnapshot = false;
-            beginRound(running.index() + 1);
-            // A newer snapshot may have purged the next entries meanwhile.
-            work.release();
-        } catch (IOException | RuntimeException failed) {
-            nextTransfer = Timestamp.currentTime().addTimeMs(TRANSFER_PAUSE_MILLIS);
-            if (isRunning()) {
-                log.warn(
-                        "the member {} did not take a snapshot of the persistent entries, and gets it again: {}",
-                        getFollowerId(),
-                        failed.getMessage());
-            }
-        }
-        endTransfer();
-        return true;
-    }
-
-    private void endTransfer() {
-        IOUtils.cleanup(log, transfer);
-        transfer = null;
     }
 }

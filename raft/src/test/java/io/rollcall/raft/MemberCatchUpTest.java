@@ -1,5 +1,6 @@
 package io.rollcall.raft;
 
+import java.nio.charset.StandardCharsets;
 import static io.rollcall.raft.Stores.awaitSeq;
 import static io.rollcall.raft.Stores.eventually;
 import static io.rollcall.raft.Stores.register;
@@ -101,6 +102,25 @@ class MemberCatchUpTest {
         awaitSeq(joiner, seq);
         assertThat(joiner.status().snapshotIndex()).isPositive();
         assertThat(toSecond.bytes(Way.THERE)).isBetween(1_400_000L, 1_600_000L);
+    }
+
+    @Test
+    void an_add_ends_if_each_transfer_makes_progress_and_then_fails() {
+        RaftStore leader = startAlone();
+        writeMuch(leader);
+        leader.snapshot().join();
+        startJoiner();
+        // Damages the entries, so each transfer fails at the digest.
+        TcpProxy.Tap damage = (connection, way, piece) -> new String(piece, StandardCharsets.ISO_8859_1)
+                .replace("xxxxxxxx", "xxxxxxxy")
+                .getBytes(StandardCharsets.ISO_8859_1);
+
+        try (TcpProxy damaging = new TcpProxy(stores.members().get(1).port(), damage)) {
+            assertThat(leader.add(new Member("n1", "127.0.0.1", damaging.port())).join())
+                    .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
+                            .contains("did not catch up"));
+            assertThat(damaging.bytes(Way.THERE)).isGreaterThan(2 * 1_400_000L);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rollcall.raft.link;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -21,6 +22,9 @@ final class Callers implements Closeable {
     /** Far more than a group has members. */
     static final int MAX_MEMBERS = 50;
 
+    /** Threads for one member. That of a replaced connection stays while it waits for a hanging disk. */
+    static final int MAX_THREADS = 16;
+
     /** A member of an older release opens several. */
     static final int MAX_OLDER = 200;
 
@@ -28,6 +32,9 @@ final class Callers implements Closeable {
     private final Set<Socket> fresh = new LinkedHashSet<>();
 
     private final Map<String, Socket> members = new HashMap<>();
+    /** The member that each thread serves, by the thread's connection. */
+    private final Map<Socket, String> threads = new HashMap<>();
+
     private final Set<Socket> older = new HashSet<>();
     private boolean closed;
 
@@ -44,7 +51,9 @@ final class Callers implements Closeable {
 
     /** A member has one connection. Its new one replaces the last one, which may be dead without an error. */
     synchronized void greeted(Socket caller, String id) throws IOException {
-        require(caller, members.containsKey(id) || members.size() < MAX_MEMBERS);
+        boolean hasThread = Collections.frequency(threads.values(), id) < MAX_THREADS;
+        require(caller, hasThread && (members.containsKey(id) || members.size() < MAX_MEMBERS));
+        threads.put(caller, id);
         Socket last = members.put(id, caller);
         if (last != null) {
             close(last);
@@ -69,7 +78,13 @@ final class Callers implements Closeable {
         return members.containsKey(id);
     }
 
+    /** The member's connection has ended. Its thread still runs. */
+    synchronized void ended(Socket caller) {
+        members.values().remove(caller);
+    }
+
     synchronized void remove(Socket caller) {
+        threads.remove(caller);
         fresh.remove(caller);
         older.remove(caller);
         members.values().remove(caller);

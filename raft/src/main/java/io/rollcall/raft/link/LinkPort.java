@@ -143,7 +143,7 @@ public final class LinkPort implements Closeable {
                 try {
                     answer(caller, new Connection(from, socket, serving));
                 } finally {
-                    callers.remove(socket);
+                    callers.ended(socket);
                     disconnected(caller);
                 }
             }

@@ -1,5 +1,9 @@
 package io.rollcall.raft.link;
 
+import io.rollcall.testkit.Eventually;
+import java.io.EOFException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,6 +97,35 @@ class LinkPortTest {
         Connection dead = members.greet(port.number(), "n3");
         members.greet(port.number(), "n3");
         assertThatThrownBy(dead::read).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void a_member_whose_requests_hang_gets_a_limited_number_of_threads() throws Exception {
+        Semaphore handled = new Semaphore(0);
+        CompletableFuture<?> disk = new CompletableFuture<>();
+        LinkPort port = members.port((from, kind, body, answer) -> {
+            handled.release();
+            disk.join();
+            answer.send(body);
+        });
+        try {
+            for (int i = 0; i < Callers.MAX_THREADS; i++) {
+                Connection caller = members.greet(port.number(), "n1");
+                caller.add(new Message(0, 1, new byte[0]));
+                caller.flush();
+                handled.acquire();
+            }
+            Connection tooMany = members.greet(port.number(), "n1");
+            assertThatThrownBy(tooMany::read).isInstanceOf(EOFException.class);
+        } finally {
+            disk.cancel(false);
+        }
+        Eventually.until("the member is served again", () -> {
+            Connection again = members.greet(port.number(), "n1");
+            again.add(new Message(0, 1, new byte[0]));
+            again.flush();
+            return handled.tryAcquire(1, TimeUnit.SECONDS);
+        });
     }
 
     @Test
