@@ -9,9 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -23,9 +21,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
-import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
@@ -250,10 +246,7 @@ final class EntryAppender extends LogAppenderBase {
             commits.tellAll();
         }
         long end = getRaftLog().getNextIndex();
-        if (next >= end
-                || !isFlowing
-                || !rounds.maySendEntries()
-                || unansweredBytes.get() >= MAX_UNANSWERED_BYTES) {
+        if (next >= end || !isFlowing || !rounds.maySendEntries() || unansweredBytes.get() >= MAX_UNANSWERED_BYTES) {
             return false;
         }
         TermIndex previous = getPrevious(next);
@@ -313,7 +306,13 @@ final class EntryAppender extends LogAppenderBase {
         long before = previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex();
         boolean isAtEnd = before + entries.size() + 1 >= getRaftLog().getNextIndex();
         Sent sent = new Sent(
-rounds.current(), getFollower().getMatchIndex(), before, first, isAtEnd, bytes.length, Timestamp.currentTime());
+                rounds.current(),
+                getFollower().getMatchIndex(),
+                before,
+                first,
+                isAtEnd,
+                bytes.length,
+                Timestamp.currentTime());
         unansweredBytes.addAndGet(sent.bytes);
         CompletableFuture<?> unused = link.request(MemberCall.APPEND.kind(), bytes)
                 .whenComplete((answer, failure) -> receive(sent, answer, failure));

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -69,8 +71,17 @@ final class MemberAnswers {
             cause = cause.getCause();
         }
         String message = String.valueOf(cause.getMessage());
-        if (cause instanceof FailedRequestException && message.startsWith(MemberRequests.NOT_READY)) {
-            return new ServerNotReadyException(message.substring(MemberRequests.NOT_READY.length()));
+        if (cause instanceof FailedRequestException) {
+            if (message.startsWith(MemberRequests.NOT_READY)) {
+                return new ServerNotReadyException(message.substring(MemberRequests.NOT_READY.length()));
+            }
+            // Another member sends only the text of the engine's exception.
+            if (message.endsWith(" due to NOPROGRESS")) {
+                return new ReconfigurationTimeoutException(message);
+            }
+            if (message.startsWith("Reconfiguration is already in progress")) {
+                return new ReconfigurationInProgressException(message);
+            }
         }
         return cause instanceof IOException known ? known : new IOException(message, cause);
     }

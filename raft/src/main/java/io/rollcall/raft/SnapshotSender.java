@@ -6,8 +6,8 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when one follower gets a snapshot, and repeats a failed {@link SnapshotTransfer}. Used by the own thread of one

@@ -1,6 +1,5 @@
 package io.rollcall.raft;
 
-import java.nio.charset.StandardCharsets;
 import static io.rollcall.raft.Stores.awaitSeq;
 import static io.rollcall.raft.Stores.eventually;
 import static io.rollcall.raft.Stores.register;
@@ -13,17 +12,21 @@ import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.link.FailedRequestException;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TcpProxy.Way;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -55,9 +58,9 @@ class MemberCatchUpTest {
         stores.close();
     }
 
-    private RaftStore startAlone() {
+    private RaftStore startAlone(Duration election) {
         RaftStore leader =
-                stores.election(ELECTION).start("n0", stores.members().subList(0, 1));
+                stores.election(election).start("n0", stores.members().subList(0, 1));
         stores.election(NEVER);
         eventually(leader, register("first"));
         return leader;
@@ -91,7 +94,7 @@ class MemberCatchUpTest {
 
     @Test
     void a_member_is_added_by_a_snapshot_over_a_slow_link_that_carries_it_once() {
-        RaftStore leader = startAlone();
+        RaftStore leader = startAlone(ELECTION);
         long seq = writeMuch(leader);
         leader.snapshot().join();
         RaftStore joiner = startJoiner();
@@ -106,7 +109,7 @@ class MemberCatchUpTest {
 
     @Test
     void an_add_ends_if_each_transfer_makes_progress_and_then_fails() {
-        RaftStore leader = startAlone();
+        RaftStore leader = startAlone(Stores.ELECTION);
         writeMuch(leader);
         leader.snapshot().join();
         startJoiner();
@@ -116,7 +119,8 @@ class MemberCatchUpTest {
                 .getBytes(StandardCharsets.ISO_8859_1);
 
         try (TcpProxy damaging = new TcpProxy(stores.members().get(1).port(), damage)) {
-            assertThat(leader.add(new Member("n1", "127.0.0.1", damaging.port())).join())
+            assertThat(leader.add(new Member("n1", "127.0.0.1", damaging.port()))
+                            .join())
                     .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
                             .contains("did not catch up"));
             assertThat(damaging.bytes(Way.THERE)).isGreaterThan(2 * 1_400_000L);
@@ -192,24 +196,36 @@ class MemberCatchUpTest {
 
     @Test
     void an_add_with_a_wrong_address_ends_while_clients_write_and_does_not_stick() {
-        RaftStore leader = startAlone();
-        RaftStore joiner = startJoiner();
-        toSecond.cut();
-        EngineClient client = leader.engine().orElseThrow().client();
-        List<RaftPeer> alone = List.of(Peers.of(stores.members().get(0)));
-        List<RaftPeer> wrong = List.of(alone.get(0), Peers.of(second));
-        CompletableFuture<Throwable> refusal = CompletableFuture.supplyAsync(
-                () -> catchThrowable(() -> {
-                    throw client.changeMembers(client.self(), alone, wrong).getException();
-                }),
-                task -> new Thread(task).start());
-        Eventually.until("the leader gives up", () -> {
-            leader.barrier().join();
-            return refusal.isDone();
-        });
-        assertThat(refusal.join()).isInstanceOf(ReconfigurationTimeoutException.class);
+        RaftStore leader = startGroup();
+        Member right = new Member("n3", "127.0.0.1", Ports.free(1).get(0));
+        RaftStore joiner = stores.start("n3", List.of(stores.members().get(0), right));
+        Stores.await(joiner, State.JOINING);
+        try (TcpProxy nowhere = new TcpProxy(0)) {
+            Member wrong = new Member("n3", "127.0.0.1", nowhere.port());
+            CompletableFuture<Throwable> refusal =
+                    CompletableFuture.supplyAsync(() -> failureOfAdding(wrong), task -> new Thread(task).start());
+            Eventually.until("the leader calls the wrong address", () -> leader.engine()
+                    .map(engine -> MemberRpc.of(engine.machine().getServer().join()))
+                    .flatMap(rpc -> rpc.appender(RaftPeerId.valueOf("n3")))
+                    .isPresent());
+            assertThat(failureOfAdding(wrong)).isInstanceOf(ReconfigurationInProgressException.class);
+            Eventually.until("the leader gives up", () -> {
+                leader.barrier().join();
+                return refusal.isDone();
+            });
+            assertThat(refusal.join()).isInstanceOf(ReconfigurationTimeoutException.class);
+        }
 
-        assertThat(leader.add(stores.members().get(1)).join()).isInstanceOf(MembershipResult.Done.class);
+        assertThat(stores.get("n2").add(right).join()).isInstanceOf(MembershipResult.Done.class);
         awaitSeq(joiner, 1);
+    }
+
+    /** Asks the leader through a follower, without the checks that come before an operator's request. */
+    private Throwable failureOfAdding(Member member) {
+        Engine follower = stores.get("n2").engine().orElseThrow();
+        List<RaftPeer> current = follower.group().members();
+        List<RaftPeer> wanted =
+                Stream.concat(current.stream(), Stream.of(Peers.of(member))).toList();
+        return catchThrowable(() -> follower.client().changeMembers(RaftPeerId.valueOf("n0"), current, wanted));
     }
 }
