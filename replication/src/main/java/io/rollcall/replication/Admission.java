@@ -17,6 +17,11 @@ public interface Admission {
      */
     default void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {}
 
+    /** Whether a record that another node has accepted may add {@code bytes} of heap. */
+    default boolean admitsFromPeer(long bytes) {
+        return true;
+    }
+
     /**
      * Checks the size to which a change of metadata grows a statement.
      *

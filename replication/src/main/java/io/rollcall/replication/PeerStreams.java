@@ -27,7 +27,8 @@ record PeerStreams(
         Coverage coverage,
         ClusterStatus cluster,
         NodeIdentity identity,
-        RecordMerger merger) {
+        RecordMerger merger,
+        Shortfall shortfall) {
     // Batches: pushes and summaries
 
     BatchResult receive(NodeId sender, PeerRequest.Batch batch) {
@@ -98,6 +99,9 @@ record PeerStreams(
         }
         for (LaneItem.Write write : push.writes()) {
             if (write instanceof LaneItem.Write.Whole whole) {
+                if (!shortfall.fits(whole.record())) {
+                    return false;
+                }
                 mergeNew(whole.record());
             } else if (write instanceof LaneItem.Write.ByHash named) {
                 EncodedInstance content = contentOf(named);
@@ -148,7 +152,22 @@ record PeerStreams(
                 state.count(ReplicationCounter.FULL_SYNC);
             }
         }
-        part.records().forEach(merger::merge);
+        for (RegistryRecord record : part.records()) {
+            if (shortfall.fitsIntoPull(record)) {
+                merger.merge(record);
+            }
+        }
+        if (shortfall.isPullIncomplete()) {
+            coverage.endSync();
+        } else {
+            countAsMerged(part, from, start, last);
+        }
+        if (last) {
+            shortfall.pullEnded(!identity.isSynced());
+        }
+    }
+
+    private void countAsMerged(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
         int end = part.next() == null ? Bucket.COUNT : part.next().bucket();
         for (int bucket = from.bucket(); bucket < end; bucket++) {
             coverage.copied(bucket, start);
@@ -189,6 +208,7 @@ record PeerStreams(
     }
 
     void abandonPull() {
+        shortfall.pullAbandoned();
         coverage.endSync();
     }
 }

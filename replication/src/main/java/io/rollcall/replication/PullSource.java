@@ -18,7 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the pulls of peers that lack writes, in parts. */
-record PullSource(ReplicaState state, SilentHomes silentHomes, Coverage coverage, NodeIdentity identity) {
+record PullSource(
+        ReplicaState state, SilentHomes silentHomes, Coverage coverage, NodeIdentity identity, Shortfall shortfall) {
     /** Up to this number of missing records, a pull is answered from the streams; above it, bucket by bucket. */
     private static final int FEW = 2_000;
 
@@ -41,7 +42,7 @@ record PullSource(ReplicaState state, SilentHomes silentHomes, Coverage coverage
             next = fill(records, pull, whole, bytes);
         }
         return new PeerAnswer.Part(
-                identity.isSynced() && identity.fenced() == null,
+                identity.isSynced() && identity.fenced() == null && shortfall.bytes() == 0,
                 whole,
                 state.table().vector(),
                 whole ? state.table().floors() : Vector.EMPTY,

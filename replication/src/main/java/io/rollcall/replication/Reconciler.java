@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * rule. A record that is unknown to the peer (404) is sent. A record that is newer there (409) is pulled. A record
  * whose write the peer covers, but that it no longer has, was deleted.
  */
-record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger) {
+record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Shortfall shortfall) {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
     /** When a round has listed this number of records, the remaining buckets wait for the next round. */
@@ -194,7 +194,7 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger) {
     }
 
     PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
-        theirs.records().forEach(merger::merge);
+        merge(theirs.records());
         for (RecordName name : theirs.absent()) {
             RegistryRecord mine = held(name);
             if (mine != null && mine.isLive() && isCovered(theirs.vector(), mine)) {
@@ -208,6 +208,10 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger) {
     }
 
     void merge(Collection<RegistryRecord> records) {
-        records.forEach(merger::merge);
+        for (RegistryRecord record : records) {
+            if (shortfall.fits(record)) {
+                merger.merge(record);
+            }
+        }
     }
 }

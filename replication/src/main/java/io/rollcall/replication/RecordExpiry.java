@@ -7,7 +7,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
-import java.util.ArrayDeque;
+import io.rollcall.replication.wire.RecordName;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -18,7 +18,9 @@ import java.util.concurrent.TimeUnit;
 final class RecordExpiry {
     private final ReplicaState state;
     private final RecordTable table;
-    private final ArrayDeque<Aging> tombstones = new ArrayDeque<>();
+    /** Oldest first, and one for each record: a caller can replace a tombstone any number of times. */
+    private final LinkedHashMap<RecordName, Aging> tombstones = new LinkedHashMap<>();
+
     private final LongTombstones longTombstones = new LongTombstones();
     /** Overrides without a live instance, in the order in which they lost it. */
     private final LinkedHashMap<InstanceKey, Aging> leftOverrides = new LinkedHashMap<>();
@@ -33,7 +35,7 @@ final class RecordExpiry {
     /** Starts the retention time of a stored record, if it has one. Must precede the removal of a live instance. */
     void stored(RegistryRecord record) {
         if (!record.isLive()) {
-            tombstones.add(new Aging(record, state.now()));
+            startRetention(record);
             if (record instanceof InstanceRecord tombstone) {
                 keepForLongLease(tombstone);
             }
@@ -58,7 +60,16 @@ final class RecordExpiry {
         }
     }
 
+    private void startRetention(RegistryRecord tombstone) {
+        RecordName name = RecordName.of(tombstone);
+        tombstones.remove(name);
+        tombstones.put(name, new Aging(tombstone, state.now()));
+    }
+
     void endRetention(InstanceKey key) {
+        if (!tombstones.isEmpty()) {
+            tombstones.remove(new RecordName(key, RecordName.Of.INSTANCE));
+        }
         leftOverrides.remove(key);
     }
 
@@ -103,8 +114,12 @@ final class RecordExpiry {
     void collectTombstones(long mostLongBytes) {
         endLongLeases(mostLongBytes);
         long before = state.now() - state.settings().tombstoneTtl().toNanos();
-        for (Aging old = tombstones.peek(); old != null && old.since <= before; old = tombstones.peek()) {
-            tombstones.remove();
+        for (Iterator<Aging> oldest = tombstones.values().iterator(); oldest.hasNext(); ) {
+            Aging old = oldest.next();
+            if (old.since > before) {
+                break;
+            }
+            oldest.remove();
             if (old.record instanceof OverrideRecord || !longTombstones.contains(old.record.key())) {
                 table.remove(old.record);
                 state.count(ReplicationCounter.COLLECTED);
@@ -118,7 +133,7 @@ final class RecordExpiry {
         for (InstanceKey key : longTombstones.takeDue(now, mostBytes)) {
             InstanceRecord record = table.instance(key);
             if (record != null && !record.isLive()) {
-                tombstones.add(new Aging(record, now));
+                startRetention(record);
             }
         }
     }

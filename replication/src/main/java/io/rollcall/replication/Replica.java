@@ -60,6 +60,7 @@ public final class Replica {
     private final ReplicationProtocol protocol;
     private final SelfPreservation preservation;
     private final Coverage coverage;
+    private final Shortfall shortfall;
     private volatile Admission admission = Admission.UNLIMITED;
 
     /** Creates a replica for a node that has no persistent entries. */
@@ -104,6 +105,7 @@ public final class Replica {
         leaseReport = new LeaseReport(state);
 
         // Other nodes
+        shortfall = new Shortfall(table, () -> admission);
         coverage = new Coverage(state, writer);
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
@@ -124,9 +126,9 @@ public final class Replica {
                 preservation,
                 claims,
                 forwarding,
-                new PeerStreams(state, publisher, coverage, cluster, identity, merger),
-                new PullSource(state, silentHomes, coverage, identity),
-                new Reconciler(state, coverage, merger));
+                new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall),
+                new PullSource(state, silentHomes, coverage, identity, shortfall),
+                new Reconciler(state, coverage, merger, shortfall));
 
         // Requests of clients
         renewals = new Renewals(state, writer, identity, forwarding, notifier);
@@ -365,6 +367,11 @@ public final class Replica {
     }
 
     // State of this node in the cluster
+
+    /** What this node lacks of its peers' records because its heap is too small. */
+    public Shortfall shortfall() {
+        return shortfall;
+    }
 
     /** Whether this node has completed its first sync, or needs none. */
     public boolean isSynced() {

@@ -23,6 +23,9 @@ final class Synchronizer {
 
     private static final Duration RETRY = Duration.ofMillis(200);
 
+    /** Pause between the pulls of a node whose heap is too small: each of them repeats all that it lacks. */
+    private static final Duration SHORTFALL_PAUSE = Duration.ofSeconds(10);
+
     private final Replica replica;
     private final PeerLinks links;
     private final Loop loop;
@@ -35,6 +38,7 @@ final class Synchronizer {
     private long deadline;
 
     private volatile long endedAt;
+    private long lastPullEndedAt;
 
     Synchronizer(Replica replica, PeerLinks links, Loop loop, Duration timeout) {
         this.replica = replica;
@@ -117,14 +121,19 @@ final class Synchronizer {
     private void end(String how) {
         replica.synced(true);
         endedAt = loop.nanos();
+        lastPullEndedAt = endedAt;
         log.info("the registry can be read here: {} instances, {}", replica.size(), how);
     }
 
     /** Pulls missing writes from a node, unless another pull is running. */
     void pullFrom(NodeId node) {
         Link link = links.to(node.name());
+        if (replica.shortfall().bytes() > 0 && loop.nanos() - lastPullEndedAt < SHORTFALL_PAUSE.toNanos()) {
+            return;
+        }
         if (link != null && !puller.isRunning() && replica.isSynced() && !links.isStopped()) {
             pull(link, puller.begin(end -> {
+                lastPullEndedAt = loop.nanos();
                 if (end == Puller.End.FAILED) {
                     // The next summary from any peer requests the missing writes again.
                     puller.abandon();

@@ -12,7 +12,7 @@ public final class Footprint {
     private static final int INSTANCE_BYTES = 680;
 
     /** A tombstone or an override. */
-    private static final int MARKER_BYTES = 300;
+    private static final int MARKER_BYTES = 340;
 
     /** G1 stores a larger array in few or whole regions, and may leave up to half of them empty. */
     private static final int LARGE_ARRAY_BYTES = 256 << 10;

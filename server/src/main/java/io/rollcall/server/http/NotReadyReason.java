@@ -32,6 +32,8 @@ public record NotReadyReason(Cause cause, Instant since, String detail, String l
         /** The node may show old persistent entries. It stays ready. */
         STALE_PERSISTENT_ENTRIES,
         WARM_UP,
+        /** The heap has no room for all instances of the peers. */
+        HEAP,
         EUREKA_SERVERS
     }
 }

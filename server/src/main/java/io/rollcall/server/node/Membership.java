@@ -1,6 +1,7 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
@@ -23,6 +24,7 @@ import io.rollcall.server.discovery.JdkDns;
 import io.rollcall.server.eurekapeers.EurekaReport;
 import io.rollcall.server.eurekapeers.PeerHosts;
 import io.rollcall.server.http.NotReadyReason;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.tls.TlsFiles;
 import io.rollcall.server.tls.TlsReport;
 import java.net.InetSocketAddress;
@@ -57,6 +59,9 @@ final class Membership implements AutoCloseable {
     /** What becomes of writes that only this node had when it stopped. */
     private static final String REPAIR = "clients register again when they renew, and cancelled instances expire";
 
+    /** A waiting write takes about 200 bytes, so the lane of a slow peer takes at most a fortieth of the heap. */
+    private static final int HEAP_BYTES_PER_LANE_WRITE = 8_192;
+
     private static final Set<ClusterView.Link> UNHEARD =
             EnumSet.of(ClusterView.Link.NEW, ClusterView.Link.DOWN, ClusterView.Link.ONE_WAY);
 
@@ -75,6 +80,7 @@ final class Membership implements AutoCloseable {
             Config config,
             TlsFiles tls,
             Replica replica,
+            HeapBudget budget,
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
         this.config = config;
         this.replica = replica;
@@ -85,7 +91,7 @@ final class Membership implements AutoCloseable {
                 transport(secret, tls),
                 loop,
                 new SplittableRandom(chance.nextLong()),
-                config.get(ReplicatorSettings.class),
+                settings(config, budget),
                 delivery);
         discovery = new Discovery(
                 config.get(Keys.PEERS),
@@ -95,6 +101,12 @@ final class Membership implements AutoCloseable {
                 lookups,
                 this::told);
         gate = secret == null ? null : new PeerGate(secret, chance, loop::nanos);
+    }
+
+    private static ReplicatorSettings settings(Config config, HeapBudget budget) {
+        ReplicatorSettings settings = config.get(ReplicatorSettings.class);
+        int laneBound = (int) Math.min(settings.laneBound(), budget.heapBytes() / HEAP_BYTES_PER_LANE_WRITE);
+        return Settings.with(settings, "laneBound", laneBound);
     }
 
     private PeerTransport transport(@Nullable ClusterSecret secret, TlsFiles tls) {

@@ -27,6 +27,7 @@ final class Readiness {
     private final Persistence persistence;
     private final WarmUp warmUp;
     private final EurekaReplication eureka;
+    private final HeapShortage shortage;
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
     private final Map<Cause, Instant> noticed = new EnumMap<>(Cause.class);
@@ -44,7 +45,9 @@ final class Readiness {
             Persistence persistence,
             WarmUp warmUp,
             EurekaReplication eureka,
+            HeapShortage shortage,
             InstantSource wall) {
+        this.shortage = shortage;
         this.membership = membership;
         this.persistence = persistence;
         this.warmUp = warmUp;
@@ -97,6 +100,10 @@ final class Readiness {
         String cluster = membership.replicator().notReadyBecause();
         if (!cluster.isEmpty()) {
             addCluster(reasons, cluster);
+        }
+        String heap = shortage.notReadyBecause();
+        if (!heap.isEmpty()) {
+            add(reasons, Cause.HEAP, heap, "-Xmx of this node and of its peers", Map.of());
         }
         String persistent = persistence.notReadyBecause();
         if (!persistent.isEmpty()) {

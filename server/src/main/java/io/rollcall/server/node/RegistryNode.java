@@ -68,6 +68,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
     private final EurekaReplication eureka;
     private final Membership membership;
     private final Persistence persistence;
+    private final HeapShortage shortage;
     private final Readiness readiness;
     private final HttpServer door;
     private long ticks;
@@ -93,11 +94,12 @@ public final class RegistryNode implements NodeState, AutoCloseable {
         persistence = new Persistence(config, core, entryLoop);
         DeliveryTracker deliveries =
                 new DeliveryTracker(core.watches(), core.source(), this::queryDelivery, watchLoop, random.nextLong());
-        membership = new Membership(config, tls, core.replica(), deliveries::watching);
+        membership = new Membership(config, tls, core.replica(), core.budget(), deliveries::watching);
         warnings = new CertificateWarnings(config, wall, () -> membership.ownHosts(port()), certificatesInUse());
         TimeHistogram acknowledgements = new TimeHistogram();
         membership.replicator().onAcknowledged(acknowledgements::add);
-        readiness = new Readiness(membership, persistence, warmUp, eureka, wall);
+        shortage = new HeapShortage(core.budget(), core.replica().shortfall());
+        readiness = new Readiness(membership, persistence, warmUp, eureka, shortage, wall);
         door = ApiServer.create(
                 config,
                 connections,
@@ -160,7 +162,10 @@ public final class RegistryNode implements NodeState, AutoCloseable {
 
     @Override
     public boolean mayBeRead() {
-        return core.replica().isSynced() && eureka.isSynchronized() && persistence.mayBeRead();
+        return core.replica().isSynced()
+                && !core.replica().shortfall().isSinceFirstSync()
+                && eureka.isSynchronized()
+                && persistence.mayBeRead();
     }
 
     /**
@@ -224,6 +229,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             if (++ticks % TICKS_A_SECOND == 0) {
                 core.publisher().expireChanges();
                 core.reader().trim();
+                shortage.check();
             }
         } finally {
             clock.after(TICK, this::tick);

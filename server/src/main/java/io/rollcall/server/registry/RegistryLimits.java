@@ -69,6 +69,11 @@ public final class RegistryLimits implements Admission {
         return budget.limitBytes() / 100 * LONG_TOMBSTONE_PERCENT;
     }
 
+    @Override
+    public boolean admitsFromPeer(long bytes) {
+        return bytes <= budget.roomForPeers();
+    }
+
     private RegistryFullException refusal(InstanceKey key, String why) {
         history.add(key, EventType.REFUSED, "could not register, because the registry is full");
         return new RegistryFullException(why);
