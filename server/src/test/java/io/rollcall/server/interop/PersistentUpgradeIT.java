@@ -2,18 +2,22 @@ package io.rollcall.server.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A rolling upgrade of the members of a Raft group from the first release, and a step back. Between both releases, the
- * members speak gRPC; members of this version have a protocol of their own.
+ * A rolling upgrade of the members of a Raft group from the release that {@code released.jar} names, and a rollback. Members
+ * of the first release speak gRPC; those of the second one send no checksums and no identity.
  */
 @Tag("released")
 class PersistentUpgradeIT {
@@ -83,6 +87,19 @@ class PersistentUpgradeIT {
         return released ? RollcallProcess.startReleased(settings.get(i)) : RollcallProcess.start(settings.get(i));
     }
 
+    /** All at once: the group takes a member that starts late for one that lost its data. */
+    private void startAll(boolean released) {
+        nodes.clear();
+        List<CompletableFuture<RollcallProcess>> starting = IntStream.range(0, NODES)
+                .mapToObj(
+                        i -> CompletableFuture.supplyAsync(() -> start(i, released), task -> new Thread(task).start()))
+                .toList();
+        starting.forEach(node -> nodes.add(node.join()));
+        sites.forEach(site -> Eventually.until(
+                "all are members",
+                () -> site.read("/api/v1/raft").path("members").size() == NODES));
+    }
+
     private void lead(int i) {
         Eventually.until("n" + i + " leads", () -> {
             String leader = sites.get(0).read("/api/v1/raft").path("leader").asText();
@@ -120,15 +137,7 @@ class PersistentUpgradeIT {
     void an_upgrade_and_a_step_back_lose_no_acknowledged_write(boolean tls) {
         configure(tls);
         try {
-            // All at once: the group takes a member that starts late for one that lost its data.
-            List<CompletableFuture<RollcallProcess>> starting = IntStream.range(0, NODES)
-                    .mapToObj(
-                            i -> CompletableFuture.supplyAsync(() -> start(i, true), task -> new Thread(task).start()))
-                    .toList();
-            starting.forEach(node -> nodes.add(node.join()));
-            sites.forEach(site -> Eventually.until(
-                    "all are members",
-                    () -> site.read("/api/v1/raft").path("members").size() == NODES));
+            startAll(true);
             try (PersistentWriters writers = new PersistentWriters(sites)) {
                 writers.awaitMore();
                 writers.longestPause();
@@ -157,5 +166,75 @@ class PersistentUpgradeIT {
         } finally {
             nodes.forEach(RollcallProcess::close);
         }
+    }
+
+    @Test
+    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens() {
+        configure(false);
+        try {
+            startAll(true);
+            sites.forEach(site -> Eventually.until(site::isReady));
+            String identity;
+            Set<String> acknowledged;
+            try (SteadyClients clients = new SteadyClients(6, sites);
+                    PersistentWriters writers = new PersistentWriters(sites)) {
+                replaceAll(false, clients, writers);
+                identity = awaitEqualEntries();
+                replaceAll(true, clients, writers);
+                acknowledged = writers.acknowledged();
+            }
+
+            // The last snapshots and log entries are those of the old release.
+            snapshotAll();
+            nodes.forEach(node -> assertThat(node.stop()).isZero());
+            startAll(false);
+            awaitAll(acknowledged);
+            assertThat(awaitEqualEntries())
+                    .as("the old release keeps the identity")
+                    .isEqualTo(identity);
+        } catch (AssertionError | RuntimeException failed) {
+            nodes.forEach(node -> log.error("{}", node.output()));
+            throw failed;
+        } finally {
+            nodes.forEach(RollcallProcess::close);
+        }
+    }
+
+    /** Each node starts from a snapshot and a log of the other release, and leads once. */
+    private void replaceAll(boolean released, SteadyClients clients, PersistentWriters writers) {
+        writers.awaitMore();
+        snapshotAll();
+        for (int i = 0; i < NODES; i++) {
+            writers.awaitMore();
+            restart(i, released);
+            writers.awaitMore();
+            lead(i);
+            writers.awaitMore();
+            FleetInstance added = FleetInstance.of("ephemeral-" + released + "-" + i, Duration.ofMinutes(10));
+            assertThat(added.register(sites.get(i))).isEqualTo(204);
+            awaitAll(Set.of(added.id()));
+            awaitAll(writers.acknowledged());
+            clients.assertNoErrors(() -> "after the restart of a node");
+        }
+    }
+
+    private void snapshotAll() {
+        sites.forEach(
+                site -> Eventually.until("a snapshot", () -> site.status("POST", "/api/v1/raft/snapshot", "") == 200));
+    }
+
+    /** Waits until each member has found its checksum at all others, and returns the identity of their group. */
+    private String awaitEqualEntries() {
+        Set<String> identities = new HashSet<>();
+        for (ShowsInstances site : sites) {
+            Eventually.asserted(() -> {
+                JsonNode raft = site.read("/api/v1/raft");
+                assertThat(raft.findValuesAsText("comparison")).containsExactly("SAME", "SAME", "SAME");
+                assertThat(raft.path("group").asText()).hasSize(16);
+                identities.add(raft.path("group").asText());
+            });
+        }
+        assertThat(identities).hasSize(1);
+        return identities.iterator().next();
     }
 }
