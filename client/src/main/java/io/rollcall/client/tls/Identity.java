@@ -6,8 +6,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,17 +55,7 @@ record Identity(String alias, List<X509Certificate> chain, X509ExtendedKeyManage
 
     /** Explains why the other side of a handshake would refuse the chain now; empty if its dates are valid. */
     Optional<String> invalidity() {
-        for (X509Certificate each : chain) {
-            try {
-                // Handshakes use the system clock too.
-                each.checkValidity();
-            } catch (CertificateExpiredException ended) {
-                return Optional.of("ended at " + each.getNotAfter().toInstant());
-            } catch (CertificateNotYetValidException early) {
-                return Optional.of("begins at " + each.getNotBefore().toInstant());
-            }
-        }
-        return Optional.empty();
+        return chain.stream().flatMap(each -> Validity.problem(each).stream()).findFirst();
     }
 
     /** Appends the issuer of the last certificate, its issuer, and so on. The file may have them in any order. */

@@ -26,8 +26,17 @@ public final class TrustedFile {
     private final ReloadedFiles<X509ExtendedTrustManager> files;
 
     private TrustedFile(Path file) throws UnusableFileException {
-        this.files = new ReloadedFiles<>(
-                List.of(file), (before, read) -> checking(file, read.get(0).certificates()));
+        this.files = new ReloadedFiles<>(List.of(file), (before, read) -> {
+            List<X509Certificate> authorities = read.get(0).certificates();
+            if (before != null && !hasValid(authorities) && hasValid(List.of(before.getAcceptedIssuers()))) {
+                throw new UnusableFileException(file, "has only certificates that have ended or have not begun");
+            }
+            return checking(file, authorities);
+        });
+    }
+
+    private static boolean hasValid(List<X509Certificate> authorities) {
+        return authorities.stream().anyMatch(each -> Validity.problem(each).isEmpty());
     }
 
     /** Reads the file, which must be usable now. */

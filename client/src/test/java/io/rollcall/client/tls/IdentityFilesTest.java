@@ -70,6 +70,14 @@ class IdentityFilesTest {
 
             assertThat(files.chain().get(0).getSubjectX500Principal().getName()).isEqualTo("CN=valid");
         }
+        assertThat(files.inUse().refusal().orElseThrow()).startsWith(certificate + " has a certificate that ended at ");
+
+        Path authorities = Files.copy(authority.certificate(), folder.resolve("trusted"));
+        TrustedFile trusted = TrustedFile.open(authorities);
+        Files.write(
+                authorities, PemFile.certificates(ended.certificate()).get(0).getEncoded());
+        trusted.refresh();
+        assertThat(trusted.inUse().certificates()).isEqualTo(PemFile.certificates(authority.certificate()));
     }
 
     @Test

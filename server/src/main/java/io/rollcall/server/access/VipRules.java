@@ -21,7 +21,7 @@ public final class VipRules {
     /**
      * The VIPs outside a caller's patterns, as the caller wrote them.
      *
-     * @param tolerated those that belong to nobody else; always empty with {@code access.strict-vips}
+     * @param tolerated VIPs that no other identity or application has; empty with {@code access.strict-vips}
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());

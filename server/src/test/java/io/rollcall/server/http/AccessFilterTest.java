@@ -332,6 +332,9 @@ class AccessFilterTest {
             post(node, "/api/v1/renewals", batch, "orders").expect(200);
             post(node, "/eureka/apps/ORDERS?ephemeral=false", body.replace("o-1", "o-2"), "ops")
                     .expect(204);
+            String backup =
+                    "{\"entries\":[{\"version\":0," + body.replace("o-1", "o-3").substring(1) + "]}";
+            post(node, "/api/v1/raft/entries", backup, "ops").expect(200);
             send(node, "DELETE", "/eureka/apps/NONE/none", "ops").expect(404);
         }
         assertThat(audit)
@@ -341,6 +344,7 @@ class AccessFilterTest {
                         "WARN refused POST /api/v1/renewals (CART/c-1) from 'orders' at 127.0.0.1 with 403: 'orders' may"
                                 + " write ORDERS, not CART",
                         "INFO POST /eureka/apps/ORDERS?ephemeral=false (ORDERS/o-2) by 'ops' at 127.0.0.1: answered 204",
+                        "INFO POST /api/v1/raft/entries (1 of 1 restored, ORDERS/o-3) by 'ops' at 127.0.0.1: answered 200",
                         "INFO DELETE /eureka/apps/NONE/none by 'ops' at 127.0.0.1: answered 404");
     }
 
