@@ -31,7 +31,7 @@ export function showProtection({ active, since, reason, held, silentNodes = [] }
 function makeNotice() {
   const notice = make("section", "banner");
   const details = make("details");
-  const advice = make("p", "", "An instance that renews again is released at once. ");
+  const advice = make("p", "", "An instance that renews again is released at once; one that a new instance replaces is removed. ");
   const removal = make("button", "action", "Remove them");
   removal.type = "button";
   removal.addEventListener("click", () => release(removal));

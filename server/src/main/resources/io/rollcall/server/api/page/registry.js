@@ -8,6 +8,7 @@ import { ask } from "./requests.js";
 
 const LONGEST_PAIR = 80; // characters of metadata that a row shows; the rest is in the explanation
 const MOST_PAIRS = 12;
+const SILENT_SECONDS = 10; // nodes send a summary each second
 const COLUMNS = 6; // and one for the actions, if the page may change anything
 
 const OVERRIDE = ["override", "An operator set this status. It replaces what the instance reports."];
@@ -128,8 +129,8 @@ class Row {
     setText(this.ip, instance.ipAddr === instance.hostName ? "" : instance.ipAddr);
     showLink(this.home, instance.homePageUrl, instance.id);
     showLink(this.statusPage, instance.statusPageUrl, instance.id);
-    setText(this.renewed, standing ? "–" : `${duration(instance.renewedSecondsAgo)} ago`);
-    setText(this.left, standing ? "–" : instance.leaseSecondsLeft > 0 ? duration(instance.leaseSecondsLeft) : "run out");
+    setText(this.renewed, standing ? "–" : lastRenewal(instance));
+    setText(this.left, standing ? "–" : leaseLeft(instance));
     this.showMetadata(Object.entries(instance.metadata).map(([name, value]) => `${name}=${value}`));
   }
 
@@ -144,6 +145,21 @@ class Row {
     if (left.length > 0) shown.push(makeExplained("long", `${left.length} more`, left.join("\n")));
     this.metadata.replaceChildren(...shown.flatMap((element) => [element, " "]));
   }
+}
+
+/** Of another node's instance, this node knows only when that node last listed it. */
+function lastRenewal({ vouchedBy, renewedSecondsAgo }) {
+  if (vouchedBy === null) return `${duration(renewedSecondsAgo)} ago`;
+  const silence = renewedSecondsAgo < SILENT_SECONDS ? "" : `, silent for ${duration(renewedSecondsAgo)}`;
+  return `at ${vouchedBy}${silence}`;
+}
+
+function leaseLeft({ vouchedBy, leaseSecondsLeft }) {
+  if (leaseSecondsLeft === 0) return "run out";
+  if (vouchedBy === null) return duration(leaseSecondsLeft);
+  // The node and duration() both round down, and an upper bound must not.
+  const unit = leaseSecondsLeft < 120 ? 1 : leaseSecondsLeft < 7200 ? 60 : 3600;
+  return `≤ ${duration(leaseSecondsLeft + unit)}`;
 }
 
 /** Explains a status by what the node remembers of the instance. */

@@ -95,6 +95,18 @@ class PageBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
+    void an_instance_of_another_node_is_not_shown_as_just_renewed() {
+        look();
+        SilentPeer.fallSilent(node, Duration.ZERO, "a-1");
+
+        await(() -> texts("td.renewed").equals(List.of("at silent", "2 s ago", "2 s ago", "2 s ago")));
+        assertThat(text("td.left")).isEqualTo("≤ 89 s");
+
+        node.pass(Duration.ofSeconds(18));
+        await(() -> text("td.renewed").equals("at silent, silent for 20 s"));
+    }
+
+    @Test
     void only_the_page_of_a_demo_says_that_it_is_a_demo() {
         look();
         assertThat(browser.findElement(By.id("demo")).isDisplayed()).isFalse();
