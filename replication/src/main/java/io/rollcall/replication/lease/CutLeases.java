@@ -1,5 +1,6 @@
 package io.rollcall.replication.lease;
 
+import org.slf4j.event.Level;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import java.time.Duration;
@@ -15,8 +16,11 @@ import org.slf4j.LoggerFactory;
 public final class CutLeases {
     private static final Logger log = LoggerFactory.getLogger(CutLeases.class);
 
-    /** Limits the memory for names. When it is full, an application may be logged again. */
-    private static final int MOST_REMEMBERED = 1_000;
+    /** Limits the memory for names, and the lines that clients can cause. */
+    private static final int MOST_LOGGED = 1_000;
+
+    /** A node's log leaves out all but ten warnings of one statement a minute, so further lines are no warnings. */
+    private static final int MOST_WARNINGS = 10;
 
     private final long longestSeconds;
     private final Set<String> logged = new HashSet<>();
@@ -27,14 +31,10 @@ public final class CutLeases {
 
     /** Examines the terms that a registration at this node asks for. */
     public void asked(InstanceKey key, LeaseTerms terms) {
-        if (terms.durationSeconds() <= longestSeconds || logged.contains(key.app())) {
+        if (terms.durationSeconds() <= longestSeconds || logged.size() == MOST_LOGGED || !logged.add(key.app())) {
             return;
         }
-        if (logged.size() == MOST_REMEMBERED) {
-            logged.clear();
-        }
-        logged.add(key.app());
-        log.warn(
+        log.atLevel(logged.size() <= MOST_WARNINGS ? Level.WARN : Level.INFO).log(
                 "{} asks for a lease of {} s, and lease.longest cuts it to {} s. An instance that does not renew within"
                         + " that time is evicted. Raise lease.longest (at most 24h), or let the client renew sooner",
                 key.app(),
