@@ -1,6 +1,5 @@
 package io.rollcall.replication.lease;
 
-import org.slf4j.event.Level;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Logs, once for each application, that {@code lease.longest} cuts its leases. Guarded by the
@@ -34,11 +34,12 @@ public final class CutLeases {
         if (terms.durationSeconds() <= longestSeconds || logged.size() == MOST_LOGGED || !logged.add(key.app())) {
             return;
         }
-        log.atLevel(logged.size() <= MOST_WARNINGS ? Level.WARN : Level.INFO).log(
-                "{} asks for a lease of {} s, and lease.longest cuts it to {} s. An instance that does not renew within"
-                        + " that time is evicted. Raise lease.longest (at most 24h), or let the client renew sooner",
-                key.app(),
-                terms.durationSeconds(),
-                longestSeconds);
+        log.atLevel(logged.size() <= MOST_WARNINGS ? Level.WARN : Level.INFO)
+                .log(
+                        "{} asks for a lease of {} s, and lease.longest cuts it to {} s. An instance that does not renew within"
+                                + " that time is evicted. Raise lease.longest (at most 24h), or let the client renew sooner",
+                        key.app(),
+                        terms.durationSeconds(),
+                        longestSeconds);
     }
 }

@@ -9,13 +9,13 @@ import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
-import io.rollcall.testkit.Instances;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.ReplicaSettings;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +68,9 @@ class LeaseLogTest {
     }
 
     private List<String> newLines() {
-        List<String> lines = written.list.stream().map(event -> event.getLevel() + " " + event.getFormattedMessage()).toList();
+        List<String> lines = written.list.stream()
+                .map(event -> event.getLevel() + " " + event.getFormattedMessage())
+                .toList();
         written.list.clear();
         return lines;
     }
@@ -78,21 +80,28 @@ class LeaseLogTest {
         register("HELD", 20, 3);
 
         pass(3);
-        assertThat(newLines()).singleElement().asString()
+        assertThat(newLines())
+                .singleElement()
+                .asString()
                 .startsWith("WARN self-preservation has started, and holds 20 instances of HELD: 20 of 20 leases")
                 .contains("DELETE /api/v1/protection");
         pass(1_799);
         assertThat(newLines()).isEmpty();
         pass(1);
-        assertThat(newLines()).singleElement().asString()
+        assertThat(newLines())
+                .singleElement()
+                .asString()
                 .startsWith("WARN self-preservation has lasted 30 min, and still holds 20 instances of HELD");
         pass(1_800);
         assertThat(newLines()).singleElement().asString().contains("has lasted 60 min");
 
         replica.releaseProtection();
         pass(60);
-        assertThat(newLines()).singleElement().asString()
-                .startsWith("INFO self-preservation has ended after 3601 s").contains("that were evicted: 20");
+        assertThat(newLines())
+                .singleElement()
+                .asString()
+                .startsWith("INFO self-preservation has ended after 3601 s")
+                .contains("that were evicted: 20");
     }
 
     @Test
@@ -118,7 +127,10 @@ class LeaseLogTest {
             register("CUT-" + app, 3, 10_000);
         }
 
-        assertThat(newLines()).hasSize(30).first().asString()
+        assertThat(newLines())
+                .hasSize(30)
+                .first()
+                .asString()
                 .startsWith("WARN CUT-0 asks for a lease of 10000 s, and lease.longest cuts it to 300 s");
     }
 }
