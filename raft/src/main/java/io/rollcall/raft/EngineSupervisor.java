@@ -85,7 +85,7 @@ final class EngineSupervisor implements AutoCloseable {
         this.leaderWatch = new LeaderWatch(settings, lifecycle, joiner, loop, requests);
         this.lostLeader = new LostLeader(requests, this::engine);
         this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
-        this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests);
+        this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests, proposals);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
         this.divergence = new Divergence(settings, lifecycle, environment.nodes(), this::appliedIndex);
         this.checksums =

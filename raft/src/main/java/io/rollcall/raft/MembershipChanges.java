@@ -2,8 +2,11 @@ package io.rollcall.raft;
 
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -23,19 +26,36 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 final class MembershipChanges {
     private static final long TRANSFER_MILLIS = 5_000;
 
+    /** How long one request waits for a new member. HTTP requests have a time limit, while catching up has none. */
+    static final Duration ADD_WAIT = Duration.ofSeconds(60);
+
     private final RaftSettings settings;
     private final Lifecycle lifecycle;
     private final Supplier<Optional<Engine>> engine;
     private final Loop loop;
+    private final Loop timers;
+    /** The adds that go on, and some that have ended. Guarded by this. */
+    private final Map<Member, CompletableFuture<MembershipResult>> adds = new HashMap<>();
 
-    MembershipChanges(RaftSettings settings, Lifecycle lifecycle, Supplier<Optional<Engine>> engine, Loop loop) {
+    /** @param timers a loop that is never blocked */
+    MembershipChanges(
+            RaftSettings settings, Lifecycle lifecycle, Supplier<Optional<Engine>> engine, Loop loop, Loop timers) {
         this.settings = settings;
         this.lifecycle = lifecycle;
         this.engine = engine;
         this.loop = loop;
+        this.timers = timers;
     }
 
-    CompletableFuture<MembershipResult> add(Member member) {
+    synchronized CompletableFuture<MembershipResult> add(Member member) {
+        adds.values().removeIf(CompletableFuture::isDone);
+        CompletableFuture<MembershipResult> answer =
+                adds.computeIfAbsent(member, this::beginAdd).copy();
+        timers.after(ADD_WAIT, () -> answer.complete(new MembershipResult.Refused(MembershipResult.STILL_CATCHING_UP)));
+        return answer;
+    }
+
+    private CompletableFuture<MembershipResult> beginAdd(Member member) {
         return submit((running, leader) -> {
             List<RaftPeer> current = running.group().membersAsConfigured();
             if (Peers.find(current, member.id()).isPresent()) {

@@ -9,4 +9,8 @@ public sealed interface MembershipResult {
 
     /** Either nothing was changed, or the result is unknown. {@code rollcall raft status} shows the current members. */
     record Refused(String why) implements MembershipResult {}
+
+    /** The answer to an add that goes on. The same request waits for it again. */
+    String STILL_CATCHING_UP =
+            "the new member is still catching up, and is added when it has; repeat the request to wait for it";
 }

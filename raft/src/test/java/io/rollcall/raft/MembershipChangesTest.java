@@ -3,10 +3,12 @@ package io.rollcall.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -33,6 +35,28 @@ class MembershipChangesTest {
                     .startsWith("the new member does not answer at " + absent.address() + " (cannot connect"));
 
             assertThat(stores.leader().status().members()).hasSize(3);
+        }
+    }
+
+    @Test
+    void a_long_add_says_that_it_goes_on_and_a_repeated_request_waits_for_the_same_one(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2)) {
+            List<Member> members = stores.members();
+            RaftStore leader = stores.start("n0", members.subList(0, 1));
+            Stores.eventually(leader, Stores.register("x"));
+            Stores.await(stores.start("n1"), StoreStatus.State.JOINING);
+            ManualLoop requests = new ManualLoop();
+            ManualLoop timers = new ManualLoop();
+            MembershipChanges changes = new MembershipChanges(
+                    stores.settings("n0", members), new Lifecycle(), leader::engine, requests, timers);
+
+            CompletableFuture<MembershipResult> first = changes.add(members.get(1));
+            timers.advance(MembershipChanges.ADD_WAIT);
+            CompletableFuture<MembershipResult> repeated = changes.add(members.get(1));
+            requests.settle();
+
+            assertThat(why(first.join())).isEqualTo(MembershipResult.STILL_CATCHING_UP);
+            assertThat(repeated.join()).isEqualTo(new MembershipResult.Done(List.of("n0", "n1")));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.raft.MembershipResult;
 import io.rollcall.server.console.CommandFailedException;
 import io.rollcall.server.console.Console;
 import io.rollcall.server.console.Terminal;
@@ -14,10 +15,8 @@ import picocli.CommandLine.ParseResult;
  * never because a settings file changes.
  */
 record RaftCommand() implements Command {
+    /** The answer to {@code add} may take a minute. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-
-    /** The answer arrives when the new member has caught up. The leader gives up one that makes no progress. */
-    private static final Duration ADD_TIMEOUT = Duration.ofDays(1);
 
     @Override
     public CommandSpec spec() {
@@ -53,10 +52,10 @@ record RaftCommand() implements Command {
             return RecoverCommand.run(parsed, console);
         }
         String argument = NodeClient.path(parsed.matchedPositionalValue(0, ""));
-        NodeClient node = NodeClient.of(parsed, parsed.commandSpec().name().equals("add") ? ADD_TIMEOUT : TIMEOUT);
+        NodeClient node = NodeClient.of(parsed, TIMEOUT);
         JsonNode answer =
                 switch (parsed.commandSpec().name()) {
-                    case "add" -> node.ask("POST", "raft/members?member=" + argument);
+                    case "add" -> addMember(node, argument, console);
                     case "remove" -> node.ask("DELETE", "raft/members/" + argument);
                     case "transfer" -> node.ask("POST", "raft/leader?name=" + argument);
                     case "snapshot" -> node.ask("POST", "raft/snapshot");
@@ -71,5 +70,20 @@ record RaftCommand() implements Command {
             console.out().println(answer.toPrettyString());
         }
         return 0;
+    }
+
+    /** Waits as long as the new member catches up. The leader gives up one that makes no progress. */
+    private static JsonNode addMember(NodeClient node, String member, Console console) {
+        while (true) {
+            try {
+                return node.ask("POST", "raft/members?member=" + member);
+            } catch (CommandFailedException refused) {
+                if (!refused.getMessage().contains(MembershipResult.STILL_CATCHING_UP)) {
+                    throw refused;
+                }
+                console.err().println("the new member is still catching up");
+                console.err().flush();
+            }
+        }
     }
 }
