@@ -5,6 +5,7 @@ import io.rollcall.raft.StoreStatus.Role;
 import io.rollcall.raft.agreement.Comparisons;
 import io.rollcall.raft.agreement.Verdict;
 import io.rollcall.raft.link.FailedRequestException;
+import io.rollcall.raft.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,12 +20,16 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Asks each other member once a second for its role and its position in the log, because only the leader's engine knows
  * them. Belongs to one engine. The loop of the {@link EngineSupervisor} calls {@link #check}; any thread may read.
  */
 final class MemberWatch {
+    private static final Logger log = LoggerFactory.getLogger(MemberWatch.class);
+
     /** A member that takes longer to answer is unreachable. */
     private static final Duration SILENCE = Duration.ofSeconds(4);
 
@@ -56,6 +61,9 @@ final class MemberWatch {
     private static final class Watched {
         private volatile @Nullable Answer answer;
         private volatile boolean reachable;
+        /** Why it refused the last connection; empty if it did not. */
+        private volatile String refusal = "";
+
         private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
         private long askedAtNanos;
     }
@@ -95,7 +103,13 @@ final class MemberWatch {
         long committed = committedIndex();
         return client.groupInfoAsync(id).whenComplete((info, failed) -> {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
-            member.reachable = info != null || isAnswer(MemberAnswers.failure(failed));
+            IOException failure = info != null ? null : MemberAnswers.failure(failed);
+            member.reachable = failure == null || isAnswer(failure);
+            String refusal = failure instanceof RefusedGreetingException refused ? refused.reason() : "";
+            if (!refusal.isEmpty() && !refusal.equals(member.refusal)) {
+                log.warn("the connection to the Raft member {} is refused: {}", id, refusal);
+            }
+            member.refusal = refusal;
         });
     }
 
@@ -105,9 +119,9 @@ final class MemberWatch {
     }
 
     private static Answer answer(GroupInfoReplyProto info, long committedHere) {
-        LogInfoProto log = info.getLogInfo();
-        long applied = log.hasApplied() ? log.getApplied().getIndex() : -1;
-        long committed = log.hasCommitted() ? log.getCommitted().getIndex() : applied;
+        LogInfoProto at = info.getLogInfo();
+        long applied = at.hasApplied() ? at.getApplied().getIndex() : -1;
+        long committed = at.hasCommitted() ? at.getCommitted().getIndex() : applied;
         Role role = Role.valueOf(info.getRole().getRole().name());
         return new Answer(role, applied, committed, Math.max(0, committedHere - applied));
     }

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.raft.GroupView.MemberView;
 import io.rollcall.raft.StoreStatus.Role;
 import io.rollcall.raft.agreement.Verdict;
+import io.rollcall.raft.entry.Applied;
+import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.entry.StoreCopy;
+import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +41,41 @@ class MemberWatchTest {
             assertThat(restarted.status().group().staleBecause()).isNotEmpty();
             Stores.await(() -> restarted.barrier().join() instanceof ProposeResult.Committed);
             assertThat(restarted.status().group().staleBecause()).isEmpty();
+        }
+    }
+
+    @Test
+    void a_member_that_does_not_apply_its_log_says_how_far_it_is_behind(@TempDir Path directory) {
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        try (Stores stores = new Stores(directory, 3).startAll()) {
+            stores.eventuallyLeads("n0");
+            RaftStore slow = stores.get("n1");
+            Stores.await(() -> slow.barrier().join() instanceof ProposeResult.Committed);
+            slow.listen(new AppliedListener() {
+                @Override
+                public void replaced(StoreCopy copy) {}
+
+                @Override
+                public void applied(List<Applied> changes) {
+                    resumed.join();
+                }
+            });
+            try {
+                for (int i = 0; i < 3; i++) {
+                    Stores.eventually(stores.get("n0"), Stores.register("x" + i));
+                }
+                Eventually.asserted(() -> {
+                    long lag = stores.get("n0").status().appliedIndex()
+                            - slow.status().appliedIndex();
+                    assertThat(lag).isGreaterThanOrEqualTo(3);
+                    assertThat(slow.status().group().staleBecause())
+                            .isEqualTo("this member is " + lag + " log entries behind its group");
+                    assertThat(view(stores.get("n2"), "n1").lag()).hasValue(lag);
+                });
+            } finally {
+                resumed.complete(null);
+            }
+            Stores.await(() -> slow.status().group().staleBecause().isEmpty());
         }
     }
 

@@ -123,7 +123,7 @@ public final class Comparisons {
 
     /**
      * How the group differs from this member; empty unless a majority differs from it and agrees in itself. If all
-     * members differ from each other, none of them is wrong, and stopping all would help nobody.
+     * members differ from each other, none stops, because the cluster would have no ready node.
      */
     public synchronized Optional<String> outvoted() {
         List<Map.Entry<String, Other>> different = with(Verdict.DIFFERENT);

@@ -16,7 +16,7 @@ public interface Reception {
     }
 
     /**
-     * What a refused caller is told.
+     * The answer to a refused caller.
      *
      * @param member id of the member that refuses
      * @param card what that member says about itself

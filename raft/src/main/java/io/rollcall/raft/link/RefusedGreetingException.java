@@ -26,7 +26,7 @@ public final class RefusedGreetingException extends IOException {
         return reason;
     }
 
-    /** What that member says about itself. */
+    /** The card of that member. */
     public byte[] card() {
         return card.clone();
     }

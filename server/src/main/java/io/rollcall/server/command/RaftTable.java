@@ -13,6 +13,12 @@ record RaftTable(JsonNode status) {
         out.println(PrintedText.printable(summary()));
         InstanceFacts.text(status, "why").ifPresent(why -> out.println("Reason: " + why));
         InstanceFacts.text(status, "staleBecause").ifPresent(why -> out.println("Its entries may be old: " + why));
+        for (JsonNode member : status.path("members")) {
+            if (member.path("comparison").asText().equals("DIFFERENT")) {
+                out.println(PrintedText.printable("Its entries differ from those of "
+                        + member.path("name").asText() + "."));
+            }
+        }
         if (status.at("/disk/nearlyFull").asBoolean()) {
             out.println("Its disk is nearly full, so it refuses persistent writes.");
         }

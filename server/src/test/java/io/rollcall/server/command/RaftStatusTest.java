@@ -51,6 +51,17 @@ class RaftStatusTest {
     }
 
     @Test
+    void a_member_with_other_entries_is_named() {
+        assertThat(
+                        printed(
+                                """
+                {"state":"RUNNING","self":"a","leader":"a","members":[
+                  {"name":"a","comparison":"SAME"},{"name":"b","comparison":"DIFFERENT"}]}"""))
+                .filteredOn(line -> line.contains("differ"))
+                .containsExactly("Its entries differ from those of b.");
+    }
+
+    @Test
     void a_node_without_a_leader_gives_the_reason() {
         assertThat(
                         printed(
