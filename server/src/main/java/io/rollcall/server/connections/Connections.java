@@ -3,12 +3,15 @@ package io.rollcall.server.connections;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Key;
 import io.rollcall.server.config.Keys;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.tls.TlsFiles;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
+import org.glassfish.grizzly.memory.HeapMemoryManager;
 
 /** The filters between the network and the HTTP codec of a listener. */
 public final class Connections {
@@ -27,7 +30,10 @@ public final class Connections {
      *
      * @param handshakes runs the TLS handshakes
      */
-    public void install(NetworkListener listener, Executor handshakes) {
+    public void install(NetworkListener listener, Executor handshakes, HeapBudget budget, LongSupplier nanos) {
+        // Grizzly's default cuts buffers from blocks of 64 KB, and a few bytes that wait keep their whole block.
+        listener.getTransport().setMemoryManager(new HeapMemoryManager(0));
+        listener.getTransport().setReadBufferSize(ReceivedBytes.MAX_READ);
         listener.registerAddOn((networkListener, chain) -> {
             int network = chain.indexOfType(TransportFilter.class);
             // Below the filter that ends idle connections, which must not see the bytes of an incomplete handshake.
@@ -35,6 +41,7 @@ public final class Connections {
                 chain.add(network + 1, filter);
                 chain.add(network + 1, new HandshakeQueue(handshakes, filter.failures()));
             });
+            chain.add(network + 1, new ConnectionBudget(budget, nanos));
             chain.add(network + 1, limits);
         });
     }

@@ -2,6 +2,7 @@ package io.rollcall.server.connections;
 
 import io.rollcall.client.tls.CipherOrder;
 import io.rollcall.client.tls.IdentityFiles;
+import io.rollcall.server.connections.ConnectionMemory.Use;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -36,6 +37,12 @@ import org.glassfish.grizzly.ssl.SSLUtils;
 final class TlsFilter extends SSLBaseFilter {
     /** The first byte of a TLS handshake. No HTTP request begins with it. */
     private static final byte HANDSHAKE = 22;
+
+    /** An engine with its session and ciphers, as measured. */
+    private static final int ENGINE_BYTES = 6_144;
+
+    /** What an engine needs in addition during its handshake, without the received messages. */
+    private static final int HANDSHAKE_BYTES = 10_240;
 
     private static final Attribute<Boolean> PLAIN = Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.plain");
 
@@ -99,13 +106,36 @@ final class TlsFilter extends SSLBaseFilter {
             PLAIN.set(connection, true);
             return context.getInvokeAction();
         }
+        context.setMessage(ReceivedBytes.compact(context.getMessage()));
+        SSLEngine engine = SSLUtils.getSSLEngine(connection);
         try {
-            return super.handleRead(context);
+            return engine == null || SSLUtils.isHandshaking(engine) ? shakeHands(context) : super.handleRead(context);
         } catch (SSLException failed) {
             FAILURE.set(connection, failed);
             sendAlert(context);
             throw failed;
         }
+    }
+
+    private NextAction shakeHands(FilterChainContext context) throws IOException {
+        Connection<?> connection = context.getConnection();
+        ConnectionMemory memory = ConnectionMemory.of(connection);
+        memory.hold(Use.TLS, ENGINE_BYTES + HANDSHAKE_BYTES);
+        Buffer received = context.getMessage();
+        int end = received.limit();
+        NextAction next = super.handleRead(context);
+        forgetOutputBuffer(connection);
+        if (!SSLUtils.isHandshaking(SSLUtils.getSSLEngine(connection))) {
+            memory.hold(Use.TLS, ENGINE_BYTES);
+            // The start of a request may follow the handshake.
+            memory.hold(Use.TLS_INPUT, end);
+        }
+        return next;
+    }
+
+    /** Grizzly keeps the 33 KB into which it wrote handshake messages. Only its cloner drops the reference. */
+    private static void forgetOutputBuffer(Connection<?> connection) {
+        COPY_CLONER.clone(connection, Buffers.EMPTY_BUFFER);
     }
 
     /** Reports a failed handshake. Some clients only close the connection when they refuse a certificate. */
@@ -119,17 +149,27 @@ final class TlsFilter extends SSLBaseFilter {
             failures.report(
                     connection,
                     cutOff
-                            ? "it was incomplete after 10 s, or when this node stopped"
+                            ? "it was incomplete after 10 s, or when this node stopped or needed the memory"
                             : failure == null ? null : failure.getMessage());
         }
         return context.getInvokeAction();
     }
 
     @Override
+    @SuppressWarnings("unchecked") // Grizzly declares a raw type
     public NextAction handleWrite(FilterChainContext context) throws IOException {
-        return SSLUtils.getSSLEngine(context.getConnection()) == null
-                ? context.getInvokeAction()
-                : super.handleWrite(context);
+        Connection<?> connection = context.getConnection();
+        SSLEngine engine = SSLUtils.getSSLEngine(connection);
+        if (engine == null) {
+            return context.getInvokeAction();
+        }
+        // Records must leave in the order in which the engine made them.
+        synchronized (connection) {
+            Buffer records = TlsRecords.encrypt(engine, context.getMessage(), context.getMemoryManager());
+            FilterChainContext.TransportContext write = context.getTransportContext();
+            context.write(null, records, write.getCompletionHandler(), write.isBlocking());
+        }
+        return context.getStopAction();
     }
 
     /** Tells the client why this node ends the connection, such as an unknown version of TLS. */
@@ -148,12 +188,13 @@ final class TlsFilter extends SSLBaseFilter {
         Buffer input = context.getMessage();
         SSLEngine engine = tls.getSslEngine();
         MemoryManager<?> memory = context.getMemoryManager();
+        ConnectionMemory held = ConnectionMemory.of(context.getConnection());
         Buffer output = null;
         for (int length = SSLUtils.getSSLPacketSize(input);
                 length > 0 && input.remaining() >= length;
                 length = SSLUtils.getSSLPacketSize(input)) {
             int end = input.position() + length;
-            Buffer plain = memory.allocate(engine.getSession().getApplicationBufferSize());
+            Buffer plain = memory.allocate(length);
             SSLEngineResult result = engine.unwrap(input.toByteBuffer(input.position(), end), plain.toByteBuffer());
             input.position(end);
             if (result.bytesProduced() > 0) {
@@ -161,7 +202,8 @@ final class TlsFilter extends SSLBaseFilter {
                 plain.trim();
                 output = Buffers.appendBuffers(memory, output, plain);
             } else {
-                plain.tryDispose();
+                // The engine may keep the record as a part of a message, such as a key update.
+                held.holdMore(Use.TLS, length);
             }
             if (SSLUtils.isHandshaking(engine)) {
                 answerKeyUpdate(context, tls);
@@ -171,6 +213,7 @@ final class TlsFilter extends SSLBaseFilter {
                 break;
             }
         }
+        held.hold(Use.TLS_INPUT, input.hasRemaining() ? ReceivedBytes.heapBytes(input) : 0);
         Buffer rest = input.hasRemaining() ? input.split(input.position()) : null;
         input.tryDispose();
         if (output == null || !output.hasRemaining()) {
@@ -190,6 +233,7 @@ final class TlsFilter extends SSLBaseFilter {
         synchronized (context.getConnection()) {
             try {
                 doHandshakeStep(tls, context, null);
+                forgetOutputBuffer(context.getConnection());
             } catch (SSLException failed) {
                 throw failed;
             } catch (IOException failed) {

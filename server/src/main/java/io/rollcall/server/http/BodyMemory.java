@@ -1,29 +1,30 @@
 package io.rollcall.server.http;
 
-import java.util.concurrent.Semaphore;
+import static io.rollcall.server.memory.Share.REQUEST_BODIES;
+
+import io.rollcall.server.memory.HeapBudget;
 import org.glassfish.grizzly.CompletionHandler;
 import org.glassfish.grizzly.EmptyCompletionHandler;
 import org.glassfish.grizzly.http.server.Response;
 
-/** Limits the memory for all large bodies together. Each counts from its arrival until the answer. */
+/**
+ * Counts the large bodies of one kind of request in the heap budget, each from its arrival until the answer. One body
+ * always fits, whatever its size. Thread-safe.
+ */
 final class BodyMemory {
-    /** The first bytes of each body do not count: the number of connections limits them. */
+    /** The first bytes of each body count with its connection, and are never refused. */
     static final int SMALL_BYTES = 16_384;
 
-    /** Number of bodies of the maximum size that fit at the same time, if the heap is large enough. */
-    private static final int LARGEST_BODIES = 16;
+    private final HeapBudget budget;
+    private final boolean isReserved;
 
-    private static final int HEAP_SHARE = 8;
+    /** Guarded by this. */
+    private long used;
 
-    private final Semaphore bytes;
-
-    BodyMemory(int most) {
-        this.bytes = new Semaphore(most);
-    }
-
-    /** The limit in bytes for a given heap. One body of the maximum size always fits. */
-    static int bytes(int largestBody, long heapBytes) {
-        return (int) Math.max(largestBody, Math.min((long) LARGEST_BODIES * largestBody, heapBytes / HEAP_SHARE));
+    /** @param isReserved whether these bodies get half of the capacity even if other kinds have used all of it */
+    BodyMemory(HeapBudget budget, boolean isReserved) {
+        this.budget = budget;
+        this.isReserved = isReserved;
     }
 
     /** The memory that one body uses. Any thread may release it. After the release it cannot grow again. */
@@ -36,23 +37,38 @@ final class BodyMemory {
             this.next = next;
         }
 
-        /** Reserves memory for a body of this length. Returns false if the limit is reached. */
-        synchronized boolean growTo(int length) {
-            int more = length - SMALL_BYTES - taken;
-            if (more <= 0) {
+        /** Reserves memory for a body of this length. Returns false if the budget has no room. */
+        boolean growTo(int length) {
+            synchronized (BodyMemory.this) {
+                int more = length - SMALL_BYTES - taken;
+                if (more <= 0) {
+                    return true;
+                }
+                boolean fits = used == taken
+                        || more <= budget.room(REQUEST_BODIES)
+                        || (isReserved && used + more <= budget.capacity(REQUEST_BODIES) / 2);
+                if (ended || !fits) {
+                    return false;
+                }
+                budget.take(REQUEST_BODIES, more);
+                used += more;
+                taken += more;
                 return true;
             }
-            if (ended || !bytes.tryAcquire(more)) {
-                return false;
-            }
-            taken += more;
-            return true;
         }
 
-        private synchronized void end() {
-            ended = true;
-            bytes.release(taken);
-            taken = 0;
+        /** Counts a refusal, and returns the message for the caller. */
+        String refuse() {
+            return budget.refuse(REQUEST_BODIES);
+        }
+
+        private void end() {
+            synchronized (BodyMemory.this) {
+                ended = true;
+                budget.giveBack(REQUEST_BODIES, taken);
+                used -= taken;
+                taken = 0;
+            }
         }
 
         @Override

@@ -70,7 +70,7 @@ final class BodyReader implements ReadHandler, TimeoutHandler {
             if (length == body.length) {
                 int larger = Math.min(body.length * 2, most + 1);
                 if (!room.growTo(larger)) {
-                    refuseOnce(Problem.overloaded("too many large bodies are under way"));
+                    refuseOnce(Problem.overloaded(room.refuse()));
                     return false;
                 }
                 body = Arrays.copyOf(body, larger);

@@ -2,10 +2,12 @@ package io.rollcall.server.http;
 
 import io.rollcall.server.access.AccessControl;
 import io.rollcall.server.access.AuditLog;
+import io.rollcall.server.access.Role;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Keys;
 import io.rollcall.server.connections.Connections;
 import io.rollcall.server.http.path.ContextPath;
+import io.rollcall.server.memory.HeapBudget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -67,6 +69,7 @@ public final class HttpServer implements AutoCloseable {
             Config config,
             RequestTimes times,
             Connections connections,
+            HeapBudget budget,
             Workers workers,
             NodeState state,
             List<?> endpoints,
@@ -77,24 +80,24 @@ public final class HttpServer implements AutoCloseable {
         this.workers = workers;
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
-        SlowClients slow = new SlowClients(Runtime.getRuntime().maxMemory() / 8, System::nanoTime);
-        ReplySender sender = new ReplySender(slow, inFlight);
+        ReplySender sender = new ReplySender(workers, inFlight);
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
         routes = new RouteReader(config, jersey, endpoints, withFastLane, times).table();
         long bodyMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
         dispatcher = new RequestDispatcher(
-                routes, jersey, state, workers, sender, later, bodyMillis, System::nanoTime, times.refusals);
+                routes, jersey, state, workers, sender, later, bodyMillis, System::nanoTime, times.refusals, budget);
         listener = new NetworkListener("rollcall", config.get(Keys.BIND), config.get(Keys.PORT));
         configure(listener);
-        connections.install(listener, workers.executor(WorkerPool.HANDSHAKES));
+        connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), budget, System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         StrictCodec.install(
                 listener,
                 bodyMillis,
                 BodyLimit.BATCH.bytes(config),
                 plainPaths(routes, config.get(Keys.CONTEXT_PATH)),
+                this::provesLogin,
                 times,
                 requests);
         FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyMillis);
@@ -120,6 +123,16 @@ public final class HttpServer implements AutoCloseable {
         server.getServerConfiguration().setMaxPostSize(-1);
         server.getServerConfiguration().setPassTraceRequest(true);
         server.getServerConfiguration().setJmxEnabled(false);
+    }
+
+    /** Whether an answered request shows a known caller. Without an access file, any request but a probe does. */
+    private boolean provesLogin(HttpRequestPacket request) {
+        Route route = routes.of(request);
+        if (route.role() == Role.PEER) {
+            // Anybody gets 204 for a greeting.
+            return request.getResponse().getStatus() == 200;
+        }
+        return access == null ? !route.isForAnyone() : Admission.identity(request) != null;
     }
 
     /** Corrects the spelling of a path, and removes the context path unless the whole path is that of a route. */

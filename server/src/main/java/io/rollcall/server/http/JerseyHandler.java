@@ -1,6 +1,9 @@
 package io.rollcall.server.http;
 
 import io.rollcall.server.history.ChangeAuthor;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.net.URI;
@@ -9,11 +12,11 @@ import java.util.function.Function;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.http.util.MimeHeaders;
-import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.jersey.internal.MapPropertiesDelegate;
 import org.glassfish.jersey.internal.inject.AbstractBinder;
 import org.glassfish.jersey.server.ApplicationHandler;
 import org.glassfish.jersey.server.ContainerRequest;
+import org.glassfish.jersey.server.ContainerResponse;
 import org.glassfish.jersey.server.ResourceConfig;
 import org.glassfish.jersey.server.model.Parameter;
 import org.glassfish.jersey.server.spi.Container;
@@ -35,7 +38,7 @@ final class JerseyHandler implements Container, RouteHandler {
     JerseyHandler(ResourceConfig resources, AsyncResponses later, ReplySender sender) {
         this.later = later;
         this.sender = sender;
-        this.resources = new ApplicationHandler(resources, new AbstractBinder() {
+        this.resources = new ApplicationHandler(resources.register(new LargeBodies()), new AbstractBinder() {
             @Override
             protected void configure() {
                 bind(later).to(ResourceMethodInvocationHandlerProvider.class);
@@ -53,18 +56,7 @@ final class JerseyHandler implements Container, RouteHandler {
     }
 
     @Override
-    public @Nullable Reply answer(Request request, Response response, byte[] body) throws Exception {
-        if (response.isSuspended()) {
-            // This is a worker. It must not block on a slow client.
-            sender.slow()
-                    .serve((NIOConnection) request.getRequest().getConnection(), () -> handle(request, response, body));
-        } else {
-            handle(request, response, body);
-        }
-        return null;
-    }
-
-    private void handle(Request request, Response response, byte[] body) {
+    public @Nullable Reply answer(Request request, Response response, byte[] body) {
         ContainerRequest asked = new ContainerRequest(
                 BASE,
                 uri(request),
@@ -78,6 +70,7 @@ final class JerseyHandler implements Container, RouteHandler {
         }
         asked.setWriter(new JerseyResponse(request, response, body, later, sender));
         ChangeAuthor.run(() -> RequestAuthor.of(request.getRequest()), () -> resources.handle(asked));
+        return null;
     }
 
     private static URI uri(Request request) {
@@ -104,6 +97,13 @@ final class JerseyHandler implements Container, RouteHandler {
     @Override
     public void reload(ResourceConfig configuration) {
         reload();
+    }
+
+    private static final class LargeBodies implements ContainerResponseFilter {
+        @Override
+        public void filter(ContainerRequestContext asked, ContainerResponseContext answer) {
+            ((JerseyResponse) ((ContainerRequest) asked).getResponseWriter()).takeOver((ContainerResponse) answer);
+        }
     }
 
     /** The security context that Jersey requires. No resource uses it. */

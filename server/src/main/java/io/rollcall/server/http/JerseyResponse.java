@@ -1,11 +1,11 @@
 package io.rollcall.server.http;
 
 import java.io.OutputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.http.server.TimeoutHandler;
@@ -27,7 +27,6 @@ final class JerseyResponse implements ContainerResponseWriter {
     private final Response response;
     private final byte[] body;
     private final AsyncResponses later;
-    private final SlowClients slow;
     private final ReplySender sender;
     private final NIOConnection connection;
     private final AtomicReference<@Nullable Thread> writer = new AtomicReference<>();
@@ -35,13 +34,15 @@ final class JerseyResponse implements ContainerResponseWriter {
     private boolean abandoned;
     private boolean ended;
 
+    /** The answer, if the {@link ReplySender} sends it in place of Jersey. */
+    private @Nullable Reply instead;
+
     JerseyResponse(Request request, Response response, byte[] body, AsyncResponses later, ReplySender sender) {
         this.request = request;
         this.response = response;
         this.body = body;
         this.later = later;
         this.sender = sender;
-        this.slow = sender.slow();
         this.connection = (NIOConnection) request.getRequest().getConnection();
     }
 
@@ -82,17 +83,37 @@ final class JerseyResponse implements ContainerResponseWriter {
         response.getSuspendContext().setTimeout(time, unit);
     }
 
+    /** Takes a {@link Reply} or a large body from Jersey, whose streams copy it and block on slow clients. */
+    void takeOver(ContainerResponse answer) {
+        Object entity = answer.getEntity();
+        if (entity instanceof byte[] bytes && bytes.length > ReplySender.USUAL_BYTES) {
+            instead = Reply.of(answer.getStatus(), headers(answer), bytes);
+        } else if (entity instanceof Reply reply) {
+            instead = reply;
+        } else {
+            return;
+        }
+        answer.setEntity(null);
+    }
+
+    private static Map<String, String> headers(ContainerResponse answer) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        answer.getStringHeaders().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        return headers;
+    }
+
     @Override
     public OutputStream writeResponseStatusAndHeaders(long length, ContainerResponse answer) {
         if (suspended && !begin()) {
             return OutputStream.nullOutputStream();
         }
-        // Refuse only reads: the client must learn the result of a change, and that answer is small.
-        if (request.getMethod() == Method.GET && !slow.hasRoomFor(answer.getLength())) {
-            release();
-            sender.send(request, response, ReplySender.refusalOfLarge());
+        if (instead != null) {
+            ended = true;
+            sender.send(request, response, instead);
             return OutputStream.nullOutputStream();
         }
+        // The answer is small. With a limit on the queue, Grizzly would block this thread on a slow client.
+        connection.setMaxAsyncWriteQueueSize(Integer.MAX_VALUE);
         var status = answer.getStatusInfo();
         if (status.getReasonPhrase() == null) {
             response.setStatus(status.getStatusCode());
@@ -114,9 +135,6 @@ final class JerseyResponse implements ContainerResponseWriter {
             throw new IllegalStateException("this request is answered already");
         }
         abandoned = !connection.isOpen() || !response.isSuspended();
-        if (!abandoned) {
-            slow.admit(connection);
-        }
         return !abandoned;
     }
 
@@ -133,16 +151,10 @@ final class JerseyResponse implements ContainerResponseWriter {
 
     /** Ends the request. Afterwards Grizzly may use the response object for another request. */
     private void end() {
-        release();
+        ended = true;
+        connection.setMaxAsyncWriteQueueSize(ReplySender.USUAL_BYTES);
         if (!abandoned && response.isSuspended()) {
             response.resume();
-        }
-    }
-
-    private void release() {
-        ended = true;
-        if (suspended) {
-            slow.left(connection);
         }
     }
 
@@ -151,7 +163,7 @@ final class JerseyResponse implements ContainerResponseWriter {
     public void failure(Throwable failure) {
         if (suspended) {
             if (writer.compareAndSet(null, Thread.currentThread()) || (isWriter() && !ended)) {
-                release();
+                ended = true;
                 if (response.isSuspended()) {
                     sender.fail(request, response, failure);
                 }

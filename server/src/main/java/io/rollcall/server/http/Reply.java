@@ -6,13 +6,20 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.glassfish.grizzly.http.util.HttpStatus;
+import org.jspecify.annotations.Nullable;
 
-/** A response from outside Jersey. */
+/** A response that Jersey does not write. A resource of Jersey can return one as the entity of its response. */
 public sealed interface Reply {
-    /** A response in memory. Clients that read the same {@code source} share its memory. */
-    record Whole(HttpStatus status, Map<String, String> headers, ByteBuffer body, Object source) implements Reply {
+    /** A response in memory. Clients that read the same array share its memory. */
+    record Whole(HttpStatus status, Map<String, String> headers, ByteBuffer body) implements Reply {
         int length() {
             return body.remaining();
+        }
+
+        /** The array that holds the body; null if the body is outside the heap. */
+        @SuppressWarnings("ByteBufferBackingArray") // for its identity and size only
+        byte @Nullable [] array() {
+            return body.hasArray() ? body.array() : null;
         }
     }
 
@@ -28,7 +35,7 @@ public sealed interface Reply {
     static Whole of(int status, Map<String, String> headers, byte[] body) {
         // Grizzly does not know this status, and would call it CUSTOM. Jersey sends no text.
         HttpStatus known = status == 507 ? HttpStatus.newHttpStatus(status, "") : HttpStatus.getHttpStatus(status);
-        return new Whole(known, headers, ByteBuffer.wrap(body), body);
+        return new Whole(known, headers, ByteBuffer.wrap(body));
     }
 
     static Whole empty(int status) {

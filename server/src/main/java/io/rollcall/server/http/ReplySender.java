@@ -1,5 +1,7 @@
 package io.rollcall.server.http;
 
+import io.rollcall.server.connections.ConnectionMemory;
+import io.rollcall.server.connections.UnreadData;
 import java.io.IOException;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.WriteHandler;
@@ -22,8 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
-record ReplySender(SlowClients slow, InFlight inFlight) {
+record ReplySender(Workers workers, InFlight inFlight) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
+
+    /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
+    static final int USUAL_BYTES = 262_144;
 
     /** Send buffer in bytes for large replies, which need a third more processor time with the usual one. */
     private static final int LARGE_SEND_BUFFER = 524_288;
@@ -36,7 +41,12 @@ record ReplySender(SlowClients slow, InFlight inFlight) {
     /** Sends a reply on any thread, and ends the request once the client has read enough of it. */
     void send(Request request, Response response, Reply reply) {
         if (reply instanceof Reply.Streamed streamed) {
-            stream(request, response, streamed);
+            if (request.getMethod() == Method.HEAD) {
+                streamed.headers().forEach(response::setHeader);
+                finish(response);
+            } else {
+                new LargeReplies(this, request, response).stream(streamed);
+            }
             return;
         }
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
@@ -45,11 +55,12 @@ record ReplySender(SlowClients slow, InFlight inFlight) {
         // Grizzly blocks in write() unless canWrite() was called directly before. A part of the previous answer may
         // still be queued, but not more than canWrite() allows.
         out.canWrite();
-        // Encrypted bytes are of use to one client only. Other clients share the bytes of their answer.
-        Object source = request.isSecure() ? connection : whole.source();
-        // Refuse only reads: the client must learn the result of a change, and that answer is small.
-        if (request.getMethod() == Method.GET && !slow.hasRoomFor(source, whole.length())) {
-            whole = refusalOfLarge();
+        // Refuse only reads: the client must learn the result of a change.
+        if (whole.length() > USUAL_BYTES && request.getMethod() == Method.GET) {
+            UnreadData unread = ConnectionMemory.of(connection).unread();
+            if (!unread.hasRoomFor(whole.array())) {
+                whole = Problem.overloaded(unread.refuse()).reply();
+            }
         }
         response.setStatus(whole.status());
         whole.headers().forEach(response::setHeader);
@@ -59,20 +70,20 @@ record ReplySender(SlowClients slow, InFlight inFlight) {
         if (whole.length() > HttpServer.SEND_BUFFER && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
             connection.setWriteBufferSize(LARGE_SEND_BUFFER);
         }
+        boolean hasBody = whole.length() > 0 && request.getMethod() != Method.HEAD;
+        if (hasBody && request.isSecure() && whole.length() > HttpServer.SEND_BUFFER) {
+            new LargeReplies(this, request, response).encrypt(whole);
+            return;
+        }
         try {
-            if (whole.length() > 0 && request.getMethod() != Method.HEAD) {
+            if (hasBody) {
                 out.write(Buffers.wrap(
                         MemoryManager.DEFAULT_MEMORY_MANAGER, whole.body().duplicate()));
             }
         } catch (IOException gone) {
             log.debug("a client is gone", gone);
         }
-        slow.left(connection, source, whole.length());
-        endOnceRead(connection, response, out);
-    }
-
-    static Reply.Whole refusalOfLarge() {
-        return Problem.overloaded("too many large answers are under way").reply();
+        endOnceRead(connection, response);
     }
 
     /** Sends a reply from a filter. The codec then reads the rest of the request's body. */
@@ -99,7 +110,10 @@ record ReplySender(SlowClients slow, InFlight inFlight) {
         sendFromFilter(context, request, refusal);
     }
 
-    private void endOnceRead(NIOConnection connection, Response response, NIOOutputStream out) {
+    /** Ends a request whose answer is written, once the client has read enough of it. */
+    void endOnceRead(NIOConnection connection, Response response) {
+        connection.setMaxAsyncWriteQueueSize(USUAL_BYTES);
+        NIOOutputStream out = response.getNIOOutputStream();
         if (!out.canWrite()) {
             StalledClientCheck.begin(connection, response, inFlight);
         }
@@ -115,20 +129,6 @@ record ReplySender(SlowClients slow, InFlight inFlight) {
                     finish(response);
                 }
             });
-        }
-    }
-
-    private void stream(Request request, Response response, Reply.Streamed reply) {
-        reply.headers().forEach(response::setHeader);
-        try {
-            if (request.getMethod() != Method.HEAD) {
-                slow.serve((NIOConnection) request.getRequest().getConnection(), () -> {
-                    reply.body().write(response.getOutputStream());
-                });
-            }
-            finish(response);
-        } catch (Exception failure) {
-            fail(request, response, failure);
         }
     }
 

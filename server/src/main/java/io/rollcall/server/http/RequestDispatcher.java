@@ -2,7 +2,9 @@ package io.rollcall.server.http;
 
 import io.rollcall.server.access.Role;
 import io.rollcall.server.config.Keys;
+import io.rollcall.server.connections.ConnectionMemory;
 import io.rollcall.server.measurement.LimitHits;
+import io.rollcall.server.memory.HeapBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +25,9 @@ import org.glassfish.grizzly.utils.DelayedExecutor;
 final class RequestDispatcher extends HttpHandler {
     private static final byte[] NO_BODY = new byte[0];
 
+    /** Grizzly's objects for a request in progress, as measured. */
+    private static final int REQUEST_BYTES = 14_336;
+
     private final RouteTable routes;
     private final JerseyHandler jersey;
     private final NodeState state;
@@ -37,6 +42,9 @@ final class RequestDispatcher extends HttpHandler {
     /** Peers have their own limit. If clients could use it up, this node would look dead to its peers. */
     private final BodyMemory peerBodies;
 
+    /** Renewals have their own limit too, so that large registrations end no lease. */
+    private final BodyMemory renewalBodies;
+
     private volatile boolean closing;
     private final AtomicBoolean running = new AtomicBoolean();
 
@@ -49,7 +57,8 @@ final class RequestDispatcher extends HttpHandler {
             AsyncResponses later,
             long bodyMillis,
             LongSupplier nanos,
-            LimitHits refusals) {
+            LimitHits refusals,
+            HeapBudget budget) {
         this.routes = routes;
         this.jersey = jersey;
         this.state = state;
@@ -60,10 +69,9 @@ final class RequestDispatcher extends HttpHandler {
         this.bodyMillis = bodyMillis;
         this.nanos = nanos;
         this.refusals = refusals;
-        int together =
-                BodyMemory.bytes(routes.mostBodyBytes(), Runtime.getRuntime().maxMemory());
-        this.bodies = new BodyMemory(together);
-        this.peerBodies = new BodyMemory(together);
+        this.bodies = new BodyMemory(budget, false);
+        this.peerBodies = new BodyMemory(budget, true);
+        this.renewalBodies = new BodyMemory(budget, true);
     }
 
     /** Closes each connection after its next answer. */
@@ -102,6 +110,10 @@ final class RequestDispatcher extends HttpHandler {
         request.getRequest().serverName().setString("localhost");
         long announced = request.getContentLengthLong();
         boolean isChunked = request.getHeader("Transfer-Encoding") != null;
+        int smallBody =
+                isChunked ? BodyMemory.SMALL_BYTES : (int) Math.max(0, Math.min(announced, BodyMemory.SMALL_BYTES));
+        ConnectionMemory.of(request.getRequest().getConnection())
+                .hold(ConnectionMemory.Use.REQUEST, REQUEST_BYTES + smallBody);
         Reply refusal = route.handler().refusal(request);
         if (refusal == null && (announced > route.mostBodyBytes() || (isChunked && route.mostBodyBytes() == 0))) {
             refusal = Problem.tooLarge(route.mostBodyBytes()).reply();
@@ -160,7 +172,8 @@ final class RequestDispatcher extends HttpHandler {
         boolean mayBeFast = readsAnswers(request)
                 && StrictCodec.isInPieces(request.getRequest())
                 && !workers.isWaiting(route.pool());
-        BodyMemory memory = route.role() == Role.PEER ? peerBodies : bodies;
+        BodyMemory memory =
+                route.role() == Role.PEER ? peerBodies : route.pool() == WorkerPool.RENEWALS ? renewalBodies : bodies;
         new BodyReader(this, request, response, route.mostBodyBytes(), memory.new Share(inFlight.one()), body -> {
                     Reply fast = mayBeFast ? route.answerFast(request.getRequest(), body, Integer.MAX_VALUE) : null;
                     if (fast instanceof Reply.Whole) {

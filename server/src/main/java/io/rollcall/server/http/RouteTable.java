@@ -117,10 +117,6 @@ final class RouteTable {
         return leading;
     }
 
-    int mostBodyBytes() {
-        return routes.stream().mapToInt(Route::mostBodyBytes).max().orElse(0);
-    }
-
     List<Route> routes() {
         return Collections.unmodifiableList(routes);
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.http;
 
+import io.rollcall.server.connections.ReceivedBytes;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.http.ChunkedTransferEncoding;
@@ -38,7 +39,7 @@ record StrictChunks(ChunkedTransferEncoding lenient, int maxTrailerBytes) implem
             int end = endOfLine(buffer, line);
             if (end < 0) {
                 // Grizzly keeps these bytes, and passes them again together with the next ones.
-                return ParsingResult.create(null, buffer);
+                return ParsingResult.create(null, ReceivedBytes.compact(buffer));
             }
             if (isLastChunk(buffer, line, end)) {
                 return endBody(header, buffer, end + 2);
@@ -73,7 +74,7 @@ record StrictChunks(ChunkedTransferEncoding lenient, int maxTrailerBytes) implem
             end = endOfText(buffer, line, trailers + maxTrailerBytes);
         }
         if (end < 0) {
-            return ParsingResult.create(null, buffer);
+            return ParsingResult.create(null, ReceivedBytes.compact(buffer));
         }
         buffer.position(end + 2);
         Buffer nextRequest = buffer.hasRemaining() ? buffer.split(buffer.position()) : null;

@@ -1,17 +1,22 @@
 package io.rollcall.server.http;
 
 import io.rollcall.server.config.Keys;
+import io.rollcall.server.connections.ConnectionMemory;
+import io.rollcall.server.connections.ReceivedBytes;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.FilterChainEvent;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.ChunkedTransferEncoding;
 import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpContext;
 import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpPacketParsing;
 import org.glassfish.grizzly.http.HttpRequestPacket;
@@ -55,6 +60,12 @@ final class StrictCodec extends HttpServerFilter {
     /** By how much the clock that closes idle connections may be ahead. */
     private static final long IDLE_CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** Received bytes that the fixed cost of a connection covers, so that renewals take no lock of the budget. */
+    private static final int USUAL_HEAD_BYTES = 1_536;
+
+    /** Grizzly's objects for each further read of an incomplete head. */
+    private static final int PIECE_BYTES = 192;
+
     /** The first byte of a TLS handshake. */
     private static final byte HANDSHAKE = 22;
 
@@ -68,6 +79,7 @@ final class StrictCodec extends HttpServerFilter {
     private final long headMillis;
     private final long idleMillis;
     private final Consumer<HttpRequestPacket> paths;
+    private final Predicate<HttpRequestPacket> provesLogin;
     private final RequestTimes times;
     private final @Nullable RequestLog requests;
 
@@ -77,6 +89,7 @@ final class StrictCodec extends HttpServerFilter {
             long headMillis,
             long mostRemainder,
             Consumer<HttpRequestPacket> paths,
+            Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
             @Nullable RequestLog requests) {
         super(
@@ -89,6 +102,7 @@ final class StrictCodec extends HttpServerFilter {
                 listener.getMaxResponseHeaders());
         this.headMillis = headMillis;
         this.paths = paths;
+        this.provesLogin = provesLogin;
         this.times = times;
         this.requests = requests;
         this.idleMillis = TimeUnit.SECONDS.toMillis(listener.getKeepAlive().getIdleTimeoutInSeconds());
@@ -108,6 +122,7 @@ final class StrictCodec extends HttpServerFilter {
      *
      * @param mostRemainder bytes of a refused body that are still read
      * @param paths replaces the path of a request by the one under which its route is known
+     * @param provesLogin whether the sender of an answered request is known
      * @param requests null to log no requests
      */
     static void install(
@@ -115,11 +130,14 @@ final class StrictCodec extends HttpServerFilter {
             long headMillis,
             long mostRemainder,
             Consumer<HttpRequestPacket> paths,
+            Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
             @Nullable RequestLog requests) {
         listener.registerAddOn((networkListener, chain) -> {
             int codec = chain.indexOfType(HttpServerFilter.class);
-            chain.set(codec, new StrictCodec(networkListener, headMillis, mostRemainder, paths, times, requests));
+            chain.set(
+                    codec,
+                    new StrictCodec(networkListener, headMillis, mostRemainder, paths, provesLogin, times, requests));
             // The idle filter must be in front of the codec, so that it sees the bytes of an incomplete head.
             int idle = chain.indexOfType(IdleTimeoutFilter.class);
             var idleFilter = chain.get(idle);
@@ -190,6 +208,7 @@ final class StrictCodec extends HttpServerFilter {
         }
         HeaderParsingState state = packet.getHeaderParsingState();
         boolean isFirstByte = state.state == 0 && state.subState == 0;
+        countHead(ConnectionMemory.of(connection), input, state.offset);
         boolean begun = skipEmptyLines(state, input);
         if (begun && isFirstByte && input.get(state.start) == HANDSHAKE) {
             // Without an answer, the client would report a time-out, as if a firewall were between.
@@ -206,6 +225,28 @@ final class StrictCodec extends HttpServerFilter {
             IdleTimeoutFilter.setCustomTimeout(connection, idleMillis, TimeUnit.MILLISECONDS);
         }
         return whole;
+    }
+
+    /** @param parsed the position up to which earlier reads have brought the head */
+    private static void countHead(ConnectionMemory memory, Buffer input, int parsed) {
+        if (parsed > input.position()) {
+            memory.holdMore(ConnectionMemory.Use.HEAD, input.limit() - parsed + PIECE_BYTES);
+        } else {
+            memory.hold(ConnectionMemory.Use.HEAD, Math.max(0, ReceivedBytes.heapBytes(input) - USUAL_HEAD_BYTES));
+        }
+    }
+
+    @Override
+    public NextAction handleEvent(FilterChainContext context, FilterChainEvent event) throws IOException {
+        if (event.type() == RESPONSE_COMPLETE_EVENT.type()) {
+            ConnectionMemory memory = ConnectionMemory.of(context.getConnection());
+            memory.endRequest();
+            if (memory.isAnonymous()
+                    && provesLogin.test(HttpContext.get(context).getRequest())) {
+                memory.loggedIn();
+            }
+        }
+        return super.handleEvent(context, event);
     }
 
     private static boolean hasEnded(Connection<?> connection) {

@@ -6,6 +6,8 @@ public enum WorkerPool {
     CHANGES("worker-"),
     /** Reads whose answer must be rendered and can be large. */
     READS("read-worker-"),
+    /** Answers that are rendered while they are sent. Only these threads wait for clients. Not for routes. */
+    STREAMS("stream-worker-"),
     /** Requests with many renewals, and single renewals with a body, which is ignored. */
     RENEWALS("renewal-worker-"),
     /** Messages of other nodes. A node under heavy client load must not look dead to them. */

@@ -49,7 +49,7 @@ public final class Workers implements AutoCloseable {
                     };
             int most =
                     switch (pool) {
-                        case CHANGES, READS -> threads;
+                        case CHANGES, READS, STREAMS -> threads;
                         case HANDSHAKES -> HANDSHAKE_THREADS;
                         default -> FEW_THREADS;
                     };
@@ -59,7 +59,7 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    /** A thread that may write answers and block for a short time on slow clients. */
+    /** A thread that may write answers. */
     static final class Worker extends Thread {
         private Worker(Runnable task, String name) {
             super(task, name);

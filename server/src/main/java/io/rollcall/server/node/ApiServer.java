@@ -93,6 +93,15 @@ public final class ApiServer {
         endpoints.add(new ProblemMapper());
         endpoints.addAll(more.apply(workers.executor(WorkerPool.RESPONSES)));
         return new HttpServer(
-                config, times, connections, workers, state, endpoints, core.watches()::end, withFastLane, access);
+                config,
+                times,
+                connections,
+                core.budget(),
+                workers,
+                state,
+                endpoints,
+                core.watches()::end,
+                withFastLane,
+                access);
     }
 }

@@ -19,6 +19,9 @@ final class Frames<T> implements Iterable<byte[]> {
     /** A frame ends after the piece with which it reaches this size. */
     private static final int FRAME_BYTES = 262_144;
 
+    /** The object of a piece, and the reference to it. */
+    private static final int PIECE_BYTES = 32;
+
     private final List<T> pieces;
     private final BiConsumer<T, JsonBytes> rendering;
     private final Framing framing;
@@ -43,7 +46,22 @@ final class Frames<T> implements Iterable<byte[]> {
         return pieces.isEmpty();
     }
 
-    private byte[] frame(int index) {
+    /** A message of one frame that is rendered already. */
+    static Frames<?> of(byte[] frame) {
+        return new Frames<>(List.of(), (piece, to) -> {}, (pieces, first, last) -> frame);
+    }
+
+    /** The heap that the message keeps without its frames. */
+    long heapBytes() {
+        return (long) PIECE_BYTES * pieces.size();
+    }
+
+    /** Whether a frame exists. All frames before it must have been requested. */
+    boolean has(int index) {
+        return index == 0 || index < frames.size() || starts.get(frames.size()) < pieces.size();
+    }
+
+    byte[] frame(int index) {
         boolean known = index < frames.size();
         byte[] kept = known ? frames.get(index).get() : null;
         if (kept != null) {
@@ -74,7 +92,7 @@ final class Frames<T> implements Iterable<byte[]> {
 
             @Override
             public boolean hasNext() {
-                return index == 0 || index < frames.size() || starts.get(frames.size()) < pieces.size();
+                return has(index);
             }
 
             @Override

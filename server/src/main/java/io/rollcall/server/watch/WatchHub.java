@@ -53,6 +53,10 @@ public final class WatchHub {
     private final ArrayDeque<Watcher> joinQueue = new ArrayDeque<>();
     private final AtomicBoolean roundRequested = new AtomicBoolean();
     private @Nullable Round lastRound;
+
+    /** Shared by all groups while a round is sent. Afterwards it is null, so that slow watchers do not keep it. */
+    private @Nullable IdentityHashMap<LiveInstance, byte[]> renderedInRound;
+
     private long lastRoundAt;
     private boolean ticking;
 
@@ -191,12 +195,13 @@ public final class WatchHub {
     }
 
     private void sendChanges(Round before, Round now) {
-        IdentityHashMap<LiveInstance, byte[]> rendered = new IdentityHashMap<>();
-        WatchJson once = new WatchJson(shown -> rendered.computeIfAbsent(shown, json));
+        renderedInRound = new IdentityHashMap<>();
+        WatchJson once = new WatchJson(
+                shown -> renderedInRound == null ? json.apply(shown) : renderedInRound.computeIfAbsent(shown, json));
         for (WatcherGroup group : watchers.groups()) {
             watchers.runOrDisconnect(group.watchers, () -> {
-                List<byte[]> frames = group.changes(before, now, once);
-                if (frames.isEmpty()) {
+                Frames<?> frames = group.changes(before, now, once).orElse(null);
+                if (frames == null) {
                     return;
                 }
                 WatchToken token = group.token(now);
@@ -210,6 +215,7 @@ public final class WatchHub {
                 }
             });
         }
+        renderedInRound = null;
     }
 
     private void join(Watcher watcher) {
@@ -270,7 +276,7 @@ public final class WatchHub {
             return;
         }
         watcher.joined();
-        writer.send(watcher, List.of(watcher.group.format.noChanges(token.text())), token);
+        writer.send(watcher, Frames.of(watcher.group.format.noChanges(token.text())), token);
     }
 
     /** Completes once every watcher has received all changes made so far, or {@code within} is over. Thread-safe. */
@@ -289,6 +295,8 @@ public final class WatchHub {
     private void end(Watcher watcher) {
         if (watcher.request.isPoll()) {
             timeOut(watcher);
+        } else if (watcher.isWithinFrame()) {
+            watcher.connection.abort();
         } else {
             if (!watcher.isWriting() && writer.canWrite(watcher)) {
                 watcher.connection.write(WatchFormat.BYE);

@@ -1,7 +1,7 @@
 package io.rollcall.server.watch;
 
 import io.rollcall.client.loop.Loop;
-import java.util.Iterator;
+import java.util.Arrays;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +24,20 @@ public final class Watcher {
     private @Nullable WatchToken position;
 
     /** Frames that are not written yet, and the position after them; null if there are none. */
-    private @Nullable Iterator<byte[]> frames;
+    private @Nullable Frames<?> frames;
 
     private @Nullable WatchToken positionAfterFrames;
-    private boolean partlyWritten;
+
+    /** The index of the next frame to begin. */
+    private int nextFrame;
+
+    /** The frame that is partly written, and the number of its written bytes. */
+    private byte @Nullable [] frame;
+
+    private int written;
+
+    /** Ends the counting of what the watcher keeps while it waits; null if it has written since. */
+    private @Nullable Runnable release;
 
     /** When the first change was made that this watcher has not received, by the hub's clock; empty if there is none. */
     private OptionalLong changedAt = OptionalLong.empty();
@@ -60,6 +70,10 @@ public final class Watcher {
 
     boolean isWriting() {
         return frames != null;
+    }
+
+    boolean isWithinFrame() {
+        return frame != null;
     }
 
     boolean hasMissedRound() {
@@ -100,33 +114,78 @@ public final class Watcher {
     void leave() {
         gone = true;
         frames = null;
+        frame = null;
+        release();
         timer.cancel();
     }
 
-    void send(Iterable<byte[]> message, WatchToken next) {
-        frames = message.iterator();
+    void send(Frames<?> message, WatchToken next) {
+        frames = message;
         positionAfterFrames = next;
-        partlyWritten = false;
+        nextFrame = 0;
     }
 
-    /** Writes frames until none is left, or until the connection accepts no more; it then returns false. */
-    boolean write() {
-        while (frames != null && frames.hasNext()) {
+    enum Progress {
+        DONE,
+        /** The connection accepts no more data. */
+        BLOCKED,
+        /** The heap budget has no room for the next frame. */
+        NO_ROOM
+    }
+
+    /** Writes frames until none is left, or until it must wait. */
+    Progress write() {
+        while (frames != null && (frame != null || frames.has(nextFrame))) {
             if (!connection.canWrite()) {
-                if (!partlyWritten && position != null && !request.isPoll()) {
-                    // Drop the message: once writable, the watcher catches up from its position.
-                    frames = null;
-                    missedRound = true;
-                }
-                return false;
+                pause(frames);
+                return Progress.BLOCKED;
             }
-            partlyWritten = true;
-            connection.write(frames.next());
+            if (frame == null) {
+                byte[] next = frames.frame(nextFrame);
+                if (!connection.hasRoomFor(next)) {
+                    pause(frames);
+                    return Progress.NO_ROOM;
+                }
+                frame = next;
+                written = 0;
+                nextFrame++;
+            }
+            writePiece(frame);
         }
         if (frames != null) {
             frames = null;
             position = positionAfterFrames;
         }
-        return true;
+        return Progress.DONE;
+    }
+
+    private void writePiece(byte[] whole) {
+        release();
+        int length = Math.min(connection.pieceBytes(), whole.length - written);
+        connection.write(length == whole.length ? whole : Arrays.copyOfRange(whole, written, written + length));
+        written += length;
+        frame = written == whole.length ? null : whole;
+    }
+
+    private void pause(Frames<?> message) {
+        if (nextFrame == 0 && position != null && !request.isPoll()) {
+            // Drop the message: once it can write, the watcher catches up from its position.
+            frames = null;
+            missedRound = true;
+        } else if (release == null) {
+            Runnable pieces = connection.keep(message, message.heapBytes());
+            Runnable begun = frame == null ? () -> {} : connection.keep(frame, frame.length);
+            release = () -> {
+                pieces.run();
+                begun.run();
+            };
+        }
+    }
+
+    private void release() {
+        if (release != null) {
+            release.run();
+            release = null;
+        }
     }
 }

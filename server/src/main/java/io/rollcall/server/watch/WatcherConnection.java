@@ -8,6 +8,21 @@ public interface WatcherConnection {
     /** Sends {@code bytes}, which must not change afterwards. Allowed only after {@link #canWrite} returned true. */
     void write(byte[] bytes);
 
+    /** The maximum size of one write. A connection that copies its data takes small pieces. */
+    default int pieceBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Whether the heap budget lets the watcher begin this frame. */
+    default boolean hasRoomFor(byte[] frame) {
+        return true;
+    }
+
+    /** Counts data that waits for the watcher in the heap budget, until the returned task runs. */
+    default Runnable keep(Object data, long bytes) {
+        return () -> {};
+    }
+
     /** Runs {@code task} on any thread once {@link #canWrite} is true or the connection is closed. */
     void whenWritable(Runnable task);
 

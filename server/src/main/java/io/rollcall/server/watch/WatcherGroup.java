@@ -3,9 +3,9 @@ package io.rollcall.server.watch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.LiveInstance;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +42,10 @@ final class WatcherGroup {
         return new WatchToken(fingerprint, round.minute(), round.position(), round.raft(), round.raft());
     }
 
-    /** Renders what changed between two rounds; empty if nothing did for this filter. */
-    List<byte[]> changes(Round before, Round now, WatchJson json) {
+    /** What changed between two rounds; empty if nothing did for this filter. */
+    Optional<Frames<?>> changes(Round before, Round now, WatchJson json) {
         List<WatchFilter.Change> changes = filter.changes(now.keys(), before.view(), now.view());
-        List<byte[]> rendered = new ArrayList<>();
-        if (!changes.isEmpty()) {
-            frames(changes, token(before), now, json).forEach(rendered::add);
-        }
-        return rendered;
+        return changes.isEmpty() ? Optional.empty() : Optional.of(frames(changes, token(before), now, json));
     }
 
     /** The current state of {@code keys}, for a watcher that resumes with a token. */

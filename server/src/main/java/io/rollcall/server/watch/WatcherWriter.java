@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 final class WatcherWriter {
     private static final Logger log = LoggerFactory.getLogger(WatcherWriter.class);
 
+    private static final Duration NO_ROOM_RETRY = Duration.ofMillis(250);
+
     private final Watchers watchers;
     private final Loop loop;
     private final Consumer<Watcher> catchUp;
@@ -36,7 +38,7 @@ final class WatcherWriter {
     }
 
     /** Sends a message that brings the watcher to the position {@code next}, and completes a long poll. */
-    void send(Watcher watcher, Iterable<byte[]> message, WatchToken next) {
+    void send(Watcher watcher, Frames<?> message, WatchToken next) {
         watcher.send(message, next);
         write(watcher);
     }
@@ -46,7 +48,11 @@ final class WatcherWriter {
             return;
         }
         watchers.runOrDisconnect(List.of(watcher), () -> {
-            if (!watcher.write()) {
+            Watcher.Progress progress = watcher.write();
+            if (progress == Watcher.Progress.NO_ROOM) {
+                blocked.put(watcher, loop.nanos());
+                loop.after(NO_ROOM_RETRY, () -> writable(watcher));
+            } else if (progress == Watcher.Progress.BLOCKED) {
                 blocked.put(watcher, loop.nanos());
                 watcher.connection.whenWritable(() -> loop.execute(() -> writable(watcher)));
             } else if (watcher.hasMissedRound() && !watcher.request.isPoll()) {

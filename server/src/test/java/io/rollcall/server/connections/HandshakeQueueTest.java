@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.config.Config;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.tls.TlsFiles;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -48,7 +49,7 @@ class HandshakeQueueTest {
                 "tls.key-file", identity.key().toString(),
                 "tls.certificates-file", identity.certificate().toString()));
         connections = new Connections(config, TlsFiles.open(config));
-        connections.install(listener, handshakes);
+        connections.install(listener, handshakes, new HeapBudget(256 << 20), System::nanoTime);
         server.addListener(listener);
         server.getServerConfiguration().addHttpHandler(new HttpHandler() {
             @Override

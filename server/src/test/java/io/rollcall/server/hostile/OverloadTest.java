@@ -2,10 +2,12 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.http.SteeredNode;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
@@ -30,16 +32,16 @@ class OverloadTest {
     }
 
     /** Opens connections that send all but the last byte of a request. */
-    private void sendIncomplete(RunningNode node, RawRequest request, int times) throws IOException {
+    private void sendIncomplete(int port, RawRequest request, int times) throws IOException {
         byte[] bytes = request.bytes();
         for (int i = 0; i < times; i++) {
-            HttpConnection connection = new HttpConnection(node.port());
+            HttpConnection connection = new HttpConnection(port);
             many.add(connection);
             connection.trySending(Arrays.copyOf(bytes, bytes.length - 1));
         }
     }
 
-    private static HttpAnswer register(RunningNode node, String id) throws IOException {
+    private static HttpAnswer register(HttpTarget node, String id) throws IOException {
         return node.post(BadRequest.APP, InstanceBody.up("KEPT", id));
     }
 
@@ -54,7 +56,7 @@ class OverloadTest {
         RawRequest batch = RawRequest.json("POST", BadRequest.BATCH, "{\"replicationList\":[" + items + "]}");
         try (RunningNode node = new RunningNode("workers=1", "limits.queue=2")) {
             register(node, "kept-1").expect(204);
-            sendIncomplete(node, batch, 30);
+            sendIncomplete(node.port(), batch, 30);
             long begin = System.nanoTime();
             for (HttpConnection connection : many) {
                 connection.send(new byte[] {(byte) '}'});
@@ -82,13 +84,12 @@ class OverloadTest {
     @Test
     @Tag("waiting")
     void incomplete_large_bodies_leave_room_for_small_ones_and_release_theirs_at_the_end() throws IOException {
-        InstanceBody body = InstanceBody.up("KEPT", "large").with("metadata", Map.of("text", "x".repeat(30_000)));
+        InstanceBody body = InstanceBody.up("KEPT", "large").with("metadata", Map.of("text", "x".repeat(120_000)));
         RawRequest large = RawRequest.json("POST", BadRequest.APP, body);
-        try (RunningNode node =
-                new RunningNode("limits.document-kib=32", "limits.batch-kib=64", "limits.body-time=60s")) {
-            // The node has room for 16 of the largest batches, 64 KiB each. That is enough for 64 of these bodies,
-            // which each need 16 KiB more than a small one.
-            sendIncomplete(node, large, 100);
+        try (SteeredNode node = SteeredNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=60s")) {
+            // Bodies may use 4.8 MiB of this heap. That is enough for 44 of these, which each need 112 KiB more than a
+            // small one.
+            sendIncomplete(node.port(), large, 100);
             List<HttpConnection> refused = new ArrayList<>();
             Eventually.until(() -> {
                 for (HttpConnection connection : many) {
@@ -96,7 +97,7 @@ class OverloadTest {
                         refused.add(connection);
                     }
                 }
-                return refused.size() >= 36;
+                return refused.size() >= 56;
             });
             for (HttpConnection connection : refused) {
                 assertOverloaded(connection.read());

@@ -17,6 +17,7 @@ import io.rollcall.server.config.Config;
 import io.rollcall.server.connections.Connections;
 import io.rollcall.server.format.NodeStatus;
 import io.rollcall.server.measurement.TimeHistogram;
+import io.rollcall.server.memory.HeapBudget;
 import io.rollcall.server.node.ApiServer;
 import io.rollcall.server.node.RegistryCore;
 import io.rollcall.server.node.RunningNode;
@@ -50,10 +51,12 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     public static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
     private static final NodeId SELF = new NodeId("steered", START.toEpochMilli());
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
 
     public final SteeredState state = new SteeredState();
     public final Registry registry;
     public final Replica replica;
+    public final HeapBudget budget;
     /** The store of its persistent entries. */
     public final MemoryStore store;
 
@@ -78,7 +81,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
 
     /** @param more creates additional resources */
     public SteeredNode(Function<Executor, List<?>> more, String... settings) {
-        this(SELF, new AtomicLong(), null, RunningNode.settings(settings), true, more);
+        this(SELF, new AtomicLong(), null, RunningNode.settings(settings), true, more, HEAP);
     }
 
     /** Creates a node without the fast lane. */
@@ -87,7 +90,13 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     }
 
     public static SteeredNode of(Map<String, String> settings, boolean withLane) {
-        return new SteeredNode(SELF, new AtomicLong(), null, settings, withLane, later -> List.of());
+        return new SteeredNode(SELF, new AtomicLong(), null, settings, withLane, later -> List.of(), HEAP);
+    }
+
+    /** Creates a node with the heap budget of another heap than that of this process. */
+    public static SteeredNode withHeap(long heapBytes, String... settings) {
+        return new SteeredNode(
+                SELF, new AtomicLong(), null, RunningNode.settings(settings), true, later -> List.of(), heapBytes);
     }
 
     /**
@@ -97,7 +106,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
      * @param store the store of the persistent entries
      */
     public static SteeredNode sharing(NodeId self, AtomicLong nanos, MemoryStore store) {
-        return new SteeredNode(self, nanos, store, Map.of(), true, later -> List.of());
+        return new SteeredNode(self, nanos, store, Map.of(), true, later -> List.of(), HEAP);
     }
 
     private SteeredNode(
@@ -106,7 +115,8 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
             @Nullable MemoryStore shared,
             Map<String, String> settings,
             boolean lane,
-            Function<Executor, List<?>> more) {
+            Function<Executor, List<?>> more,
+            long heapBytes) {
         this.nanos = nanos;
         Map<String, String> all = new TreeMap<>(
                 Map.of("port", "0", "shutdown.grace", "0ms", "limits.instances", "1000", "cache-mib", "1"));
@@ -116,9 +126,11 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
         RegistryCore core = RegistryCore.create(
                 config,
                 self,
-                new RegistryCore.Environment(wall, nanos::get, new SplittableRandom(self.hashCode()), loop, watchLoop),
+                new RegistryCore.Environment(
+                        wall, nanos::get, new SplittableRandom(self.hashCode()), loop, watchLoop, heapBytes),
                 caller -> true,
                 state::mayBeRead);
+        budget = core.budget();
         replica = core.replica();
         registry = core.registry();
         watches = core.watches();

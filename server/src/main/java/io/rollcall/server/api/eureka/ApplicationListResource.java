@@ -19,7 +19,6 @@ import java.util.Objects;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.util.Header;
-import org.glassfish.grizzly.http.util.HttpStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for the full list and the delta, in every format. Most clients poll them. */
@@ -45,10 +44,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, bo
     private Reply render(Query query, HttpRequestPacket request) {
         countPoll(request);
         Rendering rendering = Negotiation.list(request);
-        Answer answer = Objects.requireNonNull(reader.read(query, rendering));
-        return answer instanceof Answer.Whole whole
-                ? reply(whole, rendering)
-                : new Reply.Streamed(Negotiation.headers(rendering), answer::writeTo);
+        return Negotiation.reply(Objects.requireNonNull(reader.read(query, rendering)), rendering);
     }
 
     /** Answers a plain read in JSON; null if the read is not plain or the cache has no current answer. */
@@ -67,11 +63,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, bo
             return null;
         }
         countPoll(request);
-        return reply(whole, rendering);
-    }
-
-    private static Reply.Whole reply(Answer.Whole whole, Rendering rendering) {
-        return new Reply.Whole(HttpStatus.OK_200, Negotiation.headers(rendering), whole.bytes(), whole);
+        return Negotiation.reply(whole, rendering);
     }
 
     private void countPoll(HttpRequestPacket request) {

@@ -2,16 +2,17 @@ package io.rollcall.server.api.eureka;
 
 import io.rollcall.server.api.AcceptedTypes;
 import io.rollcall.server.http.ProblemException;
+import io.rollcall.server.http.Reply;
 import io.rollcall.server.view.Answer;
 import io.rollcall.server.view.Rendering;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.Header;
+import org.glassfish.grizzly.http.util.HttpStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the format of an answer by Eureka's rules, and creates the response in that format. Pure functions. */
@@ -62,7 +63,7 @@ final class Negotiation {
     }
 
     /** The headers of an answer, except those that depend on its content. */
-    static Map<String, String> headers(Rendering rendering) {
+    private static Map<String, String> headers(Rendering rendering) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Content-Type", rendering.format().contentType());
         headers.put("Vary", "Accept, Accept-Encoding, X-Eureka-Accept");
@@ -72,13 +73,18 @@ final class Negotiation {
         return headers;
     }
 
+    static Reply reply(Answer answer, Rendering rendering) {
+        return answer instanceof Answer.Whole whole
+                ? reply(whole, rendering)
+                : new Reply.Streamed(headers(rendering), answer::writeTo);
+    }
+
+    static Reply.Whole reply(Answer.Whole whole, Rendering rendering) {
+        return new Reply.Whole(HttpStatus.OK_200, headers(rendering), whole.bytes());
+    }
+
     static Response response(Answer answer, Rendering rendering) {
-        Response.ResponseBuilder response = Response.ok();
-        headers(rendering).forEach(response::header);
-        if (answer instanceof Answer.Whole whole) {
-            response.header("Content-Length", whole.length());
-        }
-        return response.entity((StreamingOutput) answer::writeTo).build();
+        return Response.ok(reply(answer, rendering)).build();
     }
 
     static Response response(int status, byte[] body, Rendering.Format format) {

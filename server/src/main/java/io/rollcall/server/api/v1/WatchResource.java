@@ -3,6 +3,7 @@ package io.rollcall.server.api.v1;
 import io.rollcall.server.access.Role;
 import io.rollcall.server.api.AcceptedTypes;
 import io.rollcall.server.api.Parameters;
+import io.rollcall.server.connections.ConnectionMemory;
 import io.rollcall.server.http.Admission;
 import io.rollcall.server.http.DirectResource;
 import io.rollcall.server.http.Problem;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** Starts watches: streams of events, or one answer after the next change (long polling). */
 @Path(NativeApi.BASE + "/watch")
 public record WatchResource(WatchHub hub, Executor longPolls) implements DirectResource {
-    /** Unread bytes above which a watcher counts as slow. */
-    private static final int MOST_UNREAD_BYTES = 65_536;
+    /** The heap for each name in a filter, and for each character of the query, in all their copies. */
+    private static final int NAME_BYTES = 128;
+
+    private static final int CHARACTER_BYTES = 6;
 
     private static final int FULL_RETRY_SECONDS = 5;
     private static final int LONGEST_NAME = 255;
@@ -43,13 +46,14 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
     public @Nullable Reply watch(Request request, byte[] body) {
         InetAddress address = Parameters.caller(request).address();
         WatchRequest asked = asked(request, address == null ? InetAddress.getLoopbackAddress() : address);
-        Optional<String> full = hub.admit(asked.address());
+        NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
+        Optional<String> full = ConnectionMemory.of(connection)
+                .startWatch(filterBytes(request, asked.filter()))
+                .or(() -> hub.admit(asked.address()));
         if (full.isPresent()) {
             return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
         }
         Response response = request.getResponse();
-        NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
-        connection.setMaxAsyncWriteQueueSize(MOST_UNREAD_BYTES);
         response.setStatus(200);
         response.setContentType(asked.patience() == null ? "text/event-stream" : "application/json");
         response.setHeader("Cache-Control", "no-store");
@@ -60,6 +64,13 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
         }
         new WatchConnection(hub, longPolls, response, connection).watch(asked);
         return null;
+    }
+
+    private static int filterBytes(Request request, WatchFilter filter) {
+        int names =
+                filter.apps().size() + filter.vips().size() + filter.prefixes().size();
+        int characters = request.getRequest().getQueryStringDC().getLength();
+        return NAME_BYTES * (names + request.getParameterNames().size()) + CHARACTER_BYTES * characters;
     }
 
     private static WatchRequest asked(Request request, InetAddress address) {
