@@ -156,7 +156,7 @@ final class EntryAppender extends LogAppenderBase {
                 step();
                 getLeaderState().checkHealth(getFollower());
                 if (isJoining()) {
-                    // Makes the engine check the new member's progress. By itself it does so only while nobody writes.
+                    // Makes the engine check the new member's progress. It skips its own check while clients write.
                     getLeaderState().onFollowerSuccessAppendEntries(getFollower());
                 }
                 long pause = Math.max(MIN_PAUSE_MILLIS, getHeartbeatWaitTimeMs());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What this module relies on although the API of Ratis does not promise it. If a test fails after an upgrade, review the
+ * Pins the behaviour of Ratis that this module needs and that its API does not promise. If a test fails after an upgrade, review the
  * classes that its comment names.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
