@@ -78,7 +78,7 @@ public final class ChangeResponses {
             return new Problem(507, "Insufficient storage", full.why());
         }
         if (result instanceof ProposeResult.Full full) {
-            return full(full.why());
+            return Problem.registryFull(full.why());
         }
         return refused(((ProposeResult.Refused) result).why());
     }
@@ -88,10 +88,6 @@ public final class ChangeResponses {
                 ? "; it may have been committed, or be yet: asking for the same again does no harm"
                 : "; nothing was changed";
         return new Problem(503, "Persistent entries are unavailable for now", why + fate, 1);
-    }
-
-    public static Problem full(String why) {
-        return new Problem(503, "Registry full", why, 30);
     }
 
     public static Problem refused(String why) {

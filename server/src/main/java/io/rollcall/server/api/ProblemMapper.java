@@ -35,7 +35,7 @@ public final class ProblemMapper implements ExceptionMapper<Throwable>, Containe
             return new Problem(403, "Not a known peer", String.valueOf(thrown.getMessage())).response();
         }
         if (thrown instanceof RegistryFullException) {
-            return ChangeResponses.full(String.valueOf(thrown.getMessage())).response();
+            return Problem.registryFull(String.valueOf(thrown.getMessage())).response();
         }
         if (thrown instanceof WebApplicationException known) {
             return known(known.getResponse());

@@ -193,16 +193,27 @@ public final class Keys {
             add(Key.flag("delta.enabled", true, "Whether `apps/delta` is answered; otherwise it gets 403."));
     public static final Key<Duration> DELTA_RETENTION = add(Key.duration(
             "delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas. Clients poll every 30 s."));
-    public static final Key<Integer> LIMIT_INSTANCES = add(Key.number(
-            "limits.instances", 1_000_000, 1, 10_000_000, "Instances beyond which new ones are answered 503."));
-    public static final Key<Integer> LIMIT_DOCUMENT = add(Key.number(
-            "limits.document-kib",
-            1_024,
-            1,
-            65_536,
-            "Largest body of a request, uncompressed, in KiB; larger ones are answered 413."));
-    public static final Key<Integer> LIMIT_BATCH = add(Key.number(
-            "limits.batch-kib", 8_192, 1, 65_536, "The same for a batch of a peer and for `/api/v1/renewals`."));
+    public static final Key<Integer> LIMIT_INSTANCES = add(
+            Key.number(
+                    "limits.instances",
+                    1_000_000,
+                    1,
+                    10_000_000,
+                    "Instances and persistent entries beyond which new ones are answered 503. The [heap budget](scale.md#the-heap-budget) may allow fewer."));
+    public static final Key<Integer> LIMIT_DOCUMENT = add(
+            Key.number(
+                    "limits.document-kib",
+                    1_024,
+                    1,
+                    65_536,
+                    "Largest body of a request, uncompressed, in KiB; larger ones are answered 413. Added metadata cannot grow an instance beyond it."));
+    public static final Key<Integer> LIMIT_BATCH = add(
+            Key.number(
+                    "limits.batch-kib",
+                    8_192,
+                    1,
+                    65_536,
+                    "The same for a batch of a Eureka server, of `/api/v1/renewals` and of a restore. Other nodes may always send 8 MiB."));
     public static final Key<Duration> LIMIT_BODY_TIME = add(
             Key.duration(
                     "limits.body-time",
@@ -245,8 +256,13 @@ public final class Keys {
             0,
             1_000,
             "Threads that render reads, and as many for registrations; 0 is twice the processors, at least 4."));
-    public static final Key<Integer> CACHE = add(Key.number(
-            "cache-mib", 0, 0, 1_048_576, "Memory for rendered answers in MiB; 0 is a quarter of the heap."));
+    public static final Key<Integer> CACHE = add(
+            Key.number(
+                    "cache-mib",
+                    0,
+                    0,
+                    1_048_576,
+                    "Most memory for rendered answers in MiB, as far as the heap budget has room; 0 is a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
     public static final Key<CheckRules> HEALTH_CHECKS = parts(

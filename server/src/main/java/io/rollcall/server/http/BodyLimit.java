@@ -1,5 +1,6 @@
 package io.rollcall.server.http;
 
+import io.rollcall.replication.wire.WireLimits;
 import io.rollcall.server.config.Config;
 import io.rollcall.server.config.Key;
 import io.rollcall.server.config.Keys;
@@ -13,7 +14,12 @@ public enum BodyLimit {
     /** One instance: {@link Keys#LIMIT_DOCUMENT}. */
     DOCUMENT,
     /** Many instances: {@link Keys#LIMIT_BATCH}. */
-    BATCH;
+    BATCH,
+    /** A message of another node. No setting lowers it: the message has instances that the other node has accepted. */
+    PEER;
+
+    /** The largest statement, after other records and their names. */
+    private static final int PEER_BYTES = 2 * WireLimits.STATEMENT_BYTES;
 
     public static int bytes(Request request) {
         return Objects.requireNonNull(RouteTable.kept(request.getRequest())).mostBodyBytes();
@@ -25,12 +31,13 @@ public enum BodyLimit {
         return switch (this) {
             case NONE -> null;
             case DOCUMENT -> Keys.LIMIT_DOCUMENT;
-            case BATCH -> Keys.LIMIT_BATCH;
+            case BATCH, PEER -> Keys.LIMIT_BATCH;
         };
     }
 
     int bytes(Config config) {
         Key<Integer> key = key();
-        return key == null ? 0 : config.get(key) * 1_024;
+        int configured = key == null ? 0 : config.get(key) * 1_024;
+        return this == PEER ? Math.max(configured, PEER_BYTES) : configured;
     }
 }

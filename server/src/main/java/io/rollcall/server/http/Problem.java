@@ -8,8 +8,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A problem document (RFC 9457). All problems of a kind have the same title. */
-public record Problem(int status, String title, String detail, int retrySeconds) {
+/**
+ * A problem document (RFC 9457). All problems of a kind have the same title.
+ *
+ * @param keepsConnection whether the connection stays open after a 503, which otherwise closes it
+ */
+public record Problem(int status, String title, String detail, int retrySeconds, boolean keepsConnection) {
     /** Maximum length in characters. A detail can quote long texts from the request. */
     private static final int LONGEST_DETAIL = 300;
 
@@ -20,6 +24,10 @@ public record Problem(int status, String title, String detail, int retrySeconds)
 
     public Problem {
         detail = Excerpt.of(detail, LONGEST_DETAIL);
+    }
+
+    public Problem(int status, String title, String detail, int retrySeconds) {
+        this(status, title, detail, retrySeconds, false);
     }
 
     public Problem(int status, String title, String detail) {
@@ -47,6 +55,11 @@ public record Problem(int status, String title, String detail, int retrySeconds)
         return new Problem(503, "Not ready", why, 2);
     }
 
+    /** The node still serves renewals and reads, also on this connection. */
+    public static Problem registryFull(String why) {
+        return new Problem(503, "Registry full", why, 30, true);
+    }
+
     static Problem overloaded(String why) {
         return new Problem(503, "Overloaded", why + "; try again", 1);
     }
@@ -69,9 +82,19 @@ public record Problem(int status, String title, String detail, int retrySeconds)
         byte[] body = text().getBytes(StandardCharsets.UTF_8);
         Response.ResponseBuilder response =
                 Response.status(status).type(CONTENT_TYPE).header("Content-Length", body.length);
-        return (retrySeconds > 0 ? response.header("Retry-After", retrySeconds) : response)
-                .entity(body)
-                .build();
+        headers().forEach(response::header);
+        return response.entity(body).build();
+    }
+
+    private Map<String, String> headers() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        if (retrySeconds > 0) {
+            headers.put("Retry-After", String.valueOf(retrySeconds));
+        }
+        if (keepsConnection) {
+            headers.put("Connection", StrictCodec.KEEP_ALIVE);
+        }
+        return headers;
     }
 
     /** The response outside Jersey. */
@@ -81,9 +104,7 @@ public record Problem(int status, String title, String detail, int retrySeconds)
 
     public Reply.Whole reply(Map<String, String> more) {
         Map<String, String> headers = new LinkedHashMap<>(more);
-        if (retrySeconds > 0) {
-            headers.put("Retry-After", String.valueOf(retrySeconds));
-        }
+        headers.putAll(headers());
         headers.put("Content-Type", CONTENT_TYPE);
         return Reply.of(status, headers, text().getBytes(StandardCharsets.UTF_8));
     }

@@ -18,6 +18,7 @@ import org.glassfish.grizzly.http.ChunkedTransferEncoding;
 import org.glassfish.grizzly.http.HttpContent;
 import org.glassfish.grizzly.http.HttpContext;
 import org.glassfish.grizzly.http.HttpHeader;
+import org.glassfish.grizzly.http.HttpPacket;
 import org.glassfish.grizzly.http.HttpPacketParsing;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
@@ -50,6 +51,12 @@ final class StrictCodec extends HttpServerFilter {
     /** Set once an answer says that it closes the connection. The connection stays open until the answer is read. */
     private static final Attribute<Boolean> LAST_ANSWER =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.last-answer");
+
+    static final String KEEP_ALIVE = "keep-alive";
+
+    /** Set while the head of a 503 is encoded that keeps its connection. */
+    private static final Attribute<Boolean> STAYS_OPEN =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.stays-open");
 
     /**
      * Time until a new connection sends its first byte of HTTP, after its TLS handshake. Load balancers and browsers open
@@ -251,6 +258,30 @@ final class StrictCodec extends HttpServerFilter {
 
     private static boolean hasEnded(Connection<?> connection) {
         return !connection.isOpen() || LAST_ANSWER.isSet(connection);
+    }
+
+    /** Grizzly decides here to close the connection after any 503. {@link #onInitialLineEncoded} can undo that. */
+    @Override
+    protected Buffer encodeHttpPacket(FilterChainContext context, HttpPacket packet) {
+        if (packet.getHttpHeader() instanceof HttpResponsePacket response
+                && response.getStatus() == 503
+                && !response.isCommitted()
+                && response.getProcessingState().isStayAlive()
+                && KEEP_ALIVE.equals(response.getHeader(Header.Connection))) {
+            STAYS_OPEN.set(context.getConnection(), true);
+        }
+        return super.encodeHttpPacket(context, packet);
+    }
+
+    @Override
+    protected void onInitialLineEncoded(HttpHeader header, FilterChainContext context) {
+        super.onInitialLineEncoded(header, context);
+        if (header instanceof HttpResponsePacket response
+                && response.getStatus() == 503
+                && STAYS_OPEN.remove(context.getConnection()) != null) {
+            response.getProcessingState().setKeepAlive(true);
+            response.getHeaders().setValue(Header.Connection).setString(KEEP_ALIVE);
+        }
     }
 
     @Override

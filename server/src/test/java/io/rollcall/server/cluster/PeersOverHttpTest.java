@@ -224,17 +224,26 @@ class PeersOverHttpTest {
     }
 
     @Test
-    void a_message_above_the_receivers_limit_is_refused_compressed_or_not() {
+    void a_message_above_the_receivers_limit_is_refused_and_no_setting_lowers_that_limit() {
         running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.batch-kib", "16"), this::echo);
-        byte[] noise = noise(20_000);
+        int limit = 8 << 20;
 
         assertFailed(
-                Sender.await(sender.begin(Sender.at(running.port()), PeerRequest.Kind.BATCH, noise)),
-                "too large for it (413)");
-        assertFailed(
-                sender.send(running.port(), "x".repeat(20_000)), "too large for it (413)", "more than 16384 bytes");
+                sender.send(running.port(), "x".repeat(limit + 1)),
+                "too large for it (413)",
+                "more than " + limit + " bytes");
         assertThat(asked).isEmpty();
-        assertAnswered(sender.send(running.port(), "x".repeat(15_000)), "batch says " + "x".repeat(15_000));
+        assertAnswered(sender.send(running.port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
+    }
+
+    @Test
+    void an_uncompressed_message_above_the_receivers_limit_is_refused() {
+        byte[] noise = noise((8 << 20) + 1);
+
+        assertFailed(
+                Sender.await(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, noise)),
+                "too large for it (413)");
+        assertThat(asked).isEmpty();
     }
 
     @Test

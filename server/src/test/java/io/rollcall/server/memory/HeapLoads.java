@@ -1,22 +1,23 @@
 package io.rollcall.server.memory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.RawRequest;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Set;
-import java.util.ArrayList;
-import io.rollcall.testkit.HttpConnection;
-import io.rollcall.testkit.RawRequest;
-import java.util.Random;
-import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.HttpAnswer;
-import java.util.List;
-import java.util.Collections;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
-import javax.net.ssl.SSLContext;
-import java.util.Base64;
 import java.net.SocketException;
-import java.io.EOFException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
 
 /**
  * Loads of which each would fill the heap of a node without limits. A load ends when it has sent that much, or when the
@@ -75,7 +76,8 @@ final class HeapLoads implements AutoCloseable {
     }
 
     private void write(Kind kind, int bytes, Random random) throws IOException {
-        boolean isEntry = Set.of(Kind.SMALL_ENTRIES, Kind.LARGE_ENTRIES, Kind.REWRITTEN_ENTRY).contains(kind);
+        boolean isEntry = Set.of(Kind.SMALL_ENTRIES, Kind.LARGE_ENTRIES, Kind.REWRITTEN_ENTRY)
+                .contains(kind);
         String run = Integer.toHexString(random.nextInt());
         long count = Math.min(MAX_REQUESTS, heapBytes / bytes);
         int refused = 0;
@@ -86,7 +88,8 @@ final class HeapLoads implements AutoCloseable {
                     String id = kind == Kind.REWRITTEN_ENTRY ? run : run + "-" + i;
                     String path = "/eureka/apps/" + kind;
                     String json = instance(kind.name(), id, bytes, random).json();
-                    HttpAnswer answer = connection.ask(HttpConnection.post(path + (isEntry ? "?ephemeral=false" : ""), "", json));
+                    HttpAnswer answer =
+                            connection.ask(HttpConnection.post(path + (isEntry ? "?ephemeral=false" : ""), "", json));
                     if (answer.status() != 204) {
                         answer.expect(503);
                         refused++;
@@ -94,7 +97,9 @@ final class HeapLoads implements AutoCloseable {
                     } else if (isEntry) {
                         acknowledged.add(path + "/" + id);
                     } else if (kind == Kind.SMALL_CHURN || kind == Kind.LARGE_CHURN) {
-                        connection.ask(RawRequest.of("DELETE", path + "/" + id).bytes()).expect(200);
+                        connection
+                                .ask(RawRequest.of("DELETE", path + "/" + id).bytes())
+                                .expect(200);
                     }
                 }
             } catch (SocketException | EOFException closed) {
@@ -124,7 +129,9 @@ final class HeapLoads implements AutoCloseable {
         List<RawRequest> reads = new ArrayList<>();
         for (String type : List.of("application/json", "application/xml")) {
             reads.add(RawRequest.of("GET", "/eureka/apps").header("Accept", type));
-            reads.add(RawRequest.of("GET", "/eureka/apps/delta").header("Accept", type).header("Accept-Encoding", "gzip"));
+            reads.add(RawRequest.of("GET", "/eureka/apps/delta")
+                    .header("Accept", type)
+                    .header("Accept-Encoding", "gzip"));
         }
         for (String path : List.of("/api/v1/raft/entries", "/page.json", "/api/v1/applications/LARGE_INSTANCES")) {
             reads.add(RawRequest.of("GET", path));

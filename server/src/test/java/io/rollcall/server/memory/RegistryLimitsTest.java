@@ -9,8 +9,10 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.server.http.SteeredNode;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,24 @@ class RegistryLimitsTest {
             node.get("/eureka/apps").expect(200);
             node.delete("/eureka/apps/APP/leaving").expect(200);
             register(node, sized("new", 10), query).expect(204);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
+    void a_refusal_leaves_the_connection_open_for_renewals(boolean withLane, String query) throws IOException {
+        try (SteeredNode node = SteeredNode.of(Map.of(), withLane);
+                HttpConnection connection = new HttpConnection(node.port())) {
+            node.register("APP", "known");
+            fill(node, 0);
+            byte[] registration = HttpConnection.post(
+                    "/eureka/apps/APP" + query,
+                    "",
+                    InstanceBody.up("APP", "new").json());
+
+            connection.ask(registration).expect(503);
+
+            connection.ask(HttpConnection.put("/eureka/apps/APP/known")).expect(200);
         }
     }
 

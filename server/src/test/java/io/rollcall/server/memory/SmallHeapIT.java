@@ -1,33 +1,34 @@
 package io.rollcall.server.memory;
 
-import io.rollcall.testkit.TestIdentity;
-import io.rollcall.testkit.Eventually;
-import java.io.IOException;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Tag;
-import java.time.Duration;
-import io.rollcall.testkit.HttpTarget;
-import io.rollcall.testkit.HttpConnection;
-import io.rollcall.testkit.RawRequest;
-import java.util.Random;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.rollcall.server.interop.RollcallProcess;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import io.rollcall.testkit.TestProcess;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Collections;
-import org.junit.jupiter.api.Test;
-import io.rollcall.testkit.Ports;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ConcurrentSkipListSet;
+
+import io.rollcall.server.interop.RollcallProcess;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.RawRequest;
+import io.rollcall.testkit.TestIdentity;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes with small heaps, and the garbage collector of the start script. {@code -Dseed} varies the loads. */
 @Tag("persistent")
@@ -46,9 +47,11 @@ class SmallHeapIT {
     }
 
     private TestProcess start(String name, int port, int heapMib, String... settings) {
-        List<String> arguments = new ArrayList<>(List.of("-Xmx" + heapMib + "m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
+        List<String> arguments = new ArrayList<>(
+                List.of("-Xmx" + heapMib + "m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
         arguments.addAll(RollcallProcess.program());
-        arguments.addAll(List.of("serve", "--name=" + name, "--port=" + port, "--data-dir=" + folder, "--start.warm-up=0s"));
+        arguments.addAll(
+                List.of("serve", "--name=" + name, "--port=" + port, "--data-dir=" + folder, "--start.warm-up=0s"));
         arguments.addAll(List.of(settings));
         return TestProcess.java(arguments);
     }
@@ -62,7 +65,8 @@ class SmallHeapIT {
     private int awaitNeededMib(TestProcess process, String what) {
         Pattern message = Pattern.compile("too small for " + what + ".*-Xmx(\\d+)m");
         int mib = Integer.parseInt(process.awaitLine(message, PATIENCE).group(1));
-        Eventually.until(() -> message.matcher(node.get("/health/ready").expect(503).text()).find());
+        Eventually.until(() ->
+                message.matcher(node.get("/health/ready").expect(503).text()).find());
         node.get("/health/live").expect(200);
         return mib;
     }
@@ -74,15 +78,22 @@ class SmallHeapIT {
         List<HeapLoads.Kind> kinds = new ArrayList<>(List.of(HeapLoads.Kind.values()));
         Collections.shuffle(kinds, random);
         TestIdentity identity = TestIdentity.create(folder, "node");
-        String[] settings = {members, "--tls.key-file=" + identity.key(), "--tls.certificates-file=" + identity.certificate(), "--tls.required=false"};
+        String[] settings = {
+            members,
+            "--tls.key-file=" + identity.key(),
+            "--tls.certificates-file=" + identity.certificate(),
+            "--tls.required=false"
+        };
         Set<String> acknowledged = new ConcurrentSkipListSet<>();
         for (int from = 0; from <= kinds.size(); from += LOADS_AT_ONCE) {
             List<HeapLoads.Kind> now = kinds.subList(from, Math.min(from + LOADS_AT_ONCE, kinds.size()));
             try (TestProcess process = ready(start("a", ports.get(0), heapMib, settings));
-                    HeapLoads loads = new HeapLoads(ports.get(0), TestIdentity.trusting("TLS", identity), (long) heapMib << 20, acknowledged)) {
+                    HeapLoads loads = new HeapLoads(
+                            ports.get(0), TestIdentity.trusting("TLS", identity), (long) heapMib << 20, acknowledged)) {
                 try {
                     checkAndCancelSome(acknowledged, random);
-                    node.post("/eureka/apps/KEPT", HeapLoads.instance("KEPT", "kept", 10, new Random(0))).expect(204);
+                    node.post("/eureka/apps/KEPT", HeapLoads.instance("KEPT", "kept", 10, new Random(0)))
+                            .expect(204);
                     run(loads, now, random);
                     loads.readAll();
                     checkThatTheNodeServes();
@@ -130,7 +141,8 @@ class SmallHeapIT {
         int port = ports.get(0);
         String kept = "/eureka/apps/KEPT/kept";
         String again = HeapLoads.instance("KEPT", "kept", 10, new Random(0)).json();
-        HttpConnection.exchange(port, HttpConnection.post("/eureka/apps/KEPT", "", again)).expect(204);
+        HttpConnection.exchange(port, HttpConnection.post("/eureka/apps/KEPT", "", again))
+                .expect(204);
         HttpConnection.exchange(port, HttpConnection.put(kept)).expect(200);
         for (String path : List.of(kept, "/health/ready", "/metrics")) {
             HttpConnection.exchange(port, HttpConnection.get(path)).expect(200);
@@ -141,7 +153,8 @@ class SmallHeapIT {
     private static void register(HttpTarget at, int count, String query) {
         Random random = new Random(SEED);
         for (int i = 0; i < count; i++) {
-            at.post("/eureka/apps/BIG" + query, HeapLoads.instance("BIG", "i" + i, 200_000, random)).expect(204);
+            at.post("/eureka/apps/BIG" + query, HeapLoads.instance("BIG", "i" + i, 200_000, random))
+                    .expect(204);
         }
     }
 
@@ -168,12 +181,15 @@ class SmallHeapIT {
     @Test
     void a_node_that_is_too_small_for_its_cluster_names_a_heap_and_recovers_when_instances_leave() {
         HttpTarget other = HttpTarget.at(ports.get(1));
-        String[] cluster = {"--peers=" + node.url() + "," + other.url(), "--cluster-secret-file=" + RollcallProcess.secretFile(folder)};
+        String[] cluster = {
+            "--peers=" + node.url() + "," + other.url(), "--cluster-secret-file=" + RollcallProcess.secretFile(folder)
+        };
         try (TestProcess large = start("b", ports.get(1), 256, cluster)) {
             ready(large);
             register(other, 450, "");
             try (TestProcess small = start("a", ports.get(0), 96, cluster)) {
-                assertThat(awaitNeededMib(small, "the instances of its cluster")).isEqualTo(256);
+                assertThat(awaitNeededMib(small, "the instances of its cluster"))
+                        .isEqualTo(256);
                 node.get("/eureka/apps").expect(503);
 
                 for (int i = 50; i < 450; i++) {

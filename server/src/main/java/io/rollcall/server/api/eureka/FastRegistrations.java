@@ -7,12 +7,12 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.replication.RegistryFullException;
-import io.rollcall.server.api.ChangeResponses;
 import io.rollcall.server.api.Parameters;
 import io.rollcall.server.http.BodyAccess;
 import io.rollcall.server.http.ClientAddress;
 import io.rollcall.server.http.FastPath;
 import io.rollcall.server.http.HeaderBytes;
+import io.rollcall.server.http.Problem;
 import io.rollcall.server.http.Reply;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.RegistrationOptions;
@@ -69,7 +69,7 @@ record FastRegistrations(Registry registry, InstantSource wall) implements FastP
             // The resource repeats the check and reports the problem.
             return null;
         } catch (RegistryFullException full) {
-            return ChangeResponses.full(String.valueOf(full.getMessage())).reply();
+            return Problem.registryFull(String.valueOf(full.getMessage())).reply();
         }
     }
 }

@@ -96,7 +96,7 @@ public final class PeerResource implements DirectResource {
 
     @AnyMethod
     @Path("replication/{rest:.*}")
-    @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.BATCH)
+    @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.PEER)
     public Reply message(Request request, byte[] body) {
         PeerGate.Head head = head(request);
         PeerGate.Verdict verdict = gate().authenticate(head, body);
