@@ -22,7 +22,6 @@ final class Memory {
     private static final List<String> FLAGS = List.of("-Xmx4g", "-XX:+UseG1GC");
     private static final int RETENTION_SECONDS = 2;
     private static final Duration AFTER_RETENTION = Duration.ofSeconds(RETENTION_SECONDS + 3);
-    private static final double MAX_BYTES = 2_048;
 
     private static final List<Integer> COUNTS = List.of(1_000, 10_000, 100_000);
     private static final Fleet WHOLE = new Fleet(1_000, 100);
@@ -39,8 +38,7 @@ final class Memory {
                     "heap in use by jcmd GC.heap_info after two GC.run, less that with 200 instances, by the instances"
                             + " between; with full answer, delta and one application asked for before, -Xmx4g; the"
                             + " rounds are readings of one registry");
-            report.add(List.of((COUNTS.get(i) == 100_000 ? row.aim(Aim.atMost(MAX_BYTES)) : row)
-                    .measured(ours.get(i), theirs.get(i))));
+            report.add(List.of(row.measured(ours.get(i), theirs.get(i))));
         }
     }
 

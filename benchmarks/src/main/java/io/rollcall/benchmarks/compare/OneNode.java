@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Measures requests to one node of each side: throughput, processor time per request, and latency. */
+/** Measures requests to one node of each side: throughput, CPU time per request, and latency. */
 final class OneNode implements AutoCloseable {
     private static final int RETENTION_SECONDS = 10;
     private static final Fleet SMALL = new Fleet(10, 100);
@@ -72,9 +72,9 @@ final class OneNode implements AutoCloseable {
             fill(LARGE);
             awaitShown();
         }
-        renewals("renew", defaults, 4, 5);
+        renewals("renew", defaults);
         if (!quick) {
-            renewals("renew, by the resource alone", resources, 1.6, 0);
+            renewals("renew, by the resource alone", resources);
         }
         registrations();
         fullReads("10,000", defaults);
@@ -153,35 +153,33 @@ final class OneNode implements AutoCloseable {
         return new PerSide<>(Load.inTurns(requests), Load.inTurns(requests));
     }
 
-    private static List<Row> rateAndCost(String what, String how, double rateAim, double costAim) {
+    private static List<Row> rateAndCost(String what, String how) {
         Row rate = Row.more(what, "requests/s", how);
-        Row cost = Row.less(what + ": processor time", "µs a request", how + "; what the server's process used");
-        return List.of(
-                rateAim > 0 ? rate.aim(Aim.times(rateAim)) : rate, costAim > 0 ? cost.aim(Aim.times(costAim)) : cost);
+        Row cost = Row.less(what + ": CPU time", "µs a request", how + "; what the server's process used");
+        return List.of(rate, cost);
     }
 
-    private void renewals(String what, PerSide<Server> servers, double rateAim, double costAim)
-            throws IOException, InterruptedException {
+    private void renewals(String what, PerSide<Server> servers) throws IOException, InterruptedException {
         String how = "PUT of one of 10,000 instances in an order that jumps about, each answered 200; closed loop";
-        closed(rateAndCost(what, how, rateAim, costAim), servers, each(Request.renewals(fleet)));
+        closed(rateAndCost(what, how), servers, each(Request.renewals(fleet)));
     }
 
     private void registrations() throws IOException, InterruptedException {
         String how = "POST of 1.2 KB of JSON that changes the metadata of one of 10,000 instances, each answered 204;"
                 + " closed loop";
-        closed(rateAndCost("register", how, 3, 0), defaults, each(Request.changes(fleet)));
+        closed(rateAndCost("register", how), defaults, each(Request.changes(fleet)));
     }
 
     private void fullReads(String count, PerSide<Server> servers) throws IOException, InterruptedException {
         String how = "GET of all instances, gzip, nothing changing, so that both answer from what they keep; closed"
                 + " loop";
-        closed(rateAndCost("full read, " + count + " instances", how, 3, 4), servers, each(Request.full()));
+        closed(rateAndCost("full read, " + count + " instances", how), servers, each(Request.full()));
     }
 
     private void oneApplication() throws IOException, InterruptedException {
         String how = "GET with Accept-Encoding: gzip; Eureka answers this one without compression; closed loop";
         Request read = Request.application(fleet.instance(0).app());
-        closed(rateAndCost("one application of 100 instances", how, 0, 0), defaults, each(read));
+        closed(rateAndCost("one application of 100 instances", how), defaults, each(read));
     }
 
     private void changingReads(String what, PerSide<Server> servers, Request read)
@@ -194,8 +192,7 @@ final class OneNode implements AutoCloseable {
                         : "Eureka as it comes: its answers are up to 30 s old, Rollcall's are not")
                 + (delta ? "; a delta tells of the last 10 s, some 100 changes" : "");
         measure(
-                rateAndCost(
-                        what + (newest ? ", fresh" : ", Eureka's up to 30 s old"), how, delta ? 4 : newest ? 20 : 0, 0),
+                rateAndCost(what + (newest ? ", fresh" : ", Eureka's up to 30 s old"), how),
                 servers,
                 (side, server) -> Pressure.whileChanging(
                                 server,

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** All results of a run. Prints them as they arrive, and writes them as Markdown, JSON and a chart. */
 final class Report {
     private static final String HEAD =
-            "| figure | unit | Rollcall | Spring Cloud Eureka | times better | aim |\n| --- | --- | --- | --- | --- | --- |\n";
+            "| figure | unit | Rollcall | Spring Cloud Eureka | times better |\n| --- | --- | --- | --- | --- |\n";
 
     private final String title;
     private final Map<String, String> facts = new LinkedHashMap<>();
@@ -82,20 +82,13 @@ final class Report {
 
     private static String line(Result result) {
         Row row = result.row();
-        String aim = row.aim()
-                .map(target -> target.text()
-                        + result.met()
-                                .map(met -> met ? ": met" : ": **missed**")
-                                .orElse(": not measured"))
-                .orElse("");
         return String.join(
                         " | ",
                         "| " + row.name(),
                         row.unit(),
                         text(result.of(Side.ROLLCALL)),
                         text(result.of(Side.SPRING)),
-                        text(result.ratio()),
-                        aim)
+                        text(result.ratio()))
                 + " |\n";
     }
 
@@ -119,8 +112,6 @@ final class Report {
         object.put("unit", row.unit());
         object.put("better", row.better() == Row.Better.MORE ? "more" : "less");
         object.put("how", row.how());
-        row.aim().ifPresent(aim -> object.put("aim", aim.text()));
-        result.met().ifPresent(met -> object.put("met", met));
         result.of(Side.ROLLCALL).ifPresent(spread -> object.put("rollcall", object(spread, result.rollcall())));
         result.of(Side.SPRING).ifPresent(spread -> object.put("spring", object(spread, result.spring())));
         result.ratio().ifPresent(spread -> object.put("timesBetter", object(spread, List.of())));

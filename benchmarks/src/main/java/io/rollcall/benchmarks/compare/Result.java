@@ -32,12 +32,4 @@ record Result(Row row, List<Double> rollcall, List<Double> spring) {
         }
         return ratios.isEmpty() ? Optional.empty() : Optional.of(Spread.of(ratios));
     }
-
-    /** Whether the aim was met; empty if there is none, or if it was not measured. */
-    Optional<Boolean> met() {
-        return row.aim().flatMap(aim -> switch (aim.kind()) {
-            case RATIO -> ratio().map(seen -> seen.median() >= aim.value());
-            case OURS -> of(Side.ROLLCALL).map(seen -> seen.median() <= aim.value());
-        });
-    }
 }

@@ -2,7 +2,6 @@ package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Figures;
 import java.util.List;
-import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -12,9 +11,8 @@ import org.HdrHistogram.Histogram;
  * @param unit unit of both figures
  * @param better which of two figures is better
  * @param how method of the measurement
- * @param aim the aim, if there is one
  */
-record Row(String name, String unit, Better better, String how, Optional<Aim> aim) {
+record Row(String name, String unit, Better better, String how) {
     /** Which of two figures is better. */
     enum Better {
         MORE,
@@ -22,15 +20,11 @@ record Row(String name, String unit, Better better, String how, Optional<Aim> ai
     }
 
     static Row more(String name, String unit, String how) {
-        return new Row(name, unit, Better.MORE, how, Optional.empty());
+        return new Row(name, unit, Better.MORE, how);
     }
 
     static Row less(String name, String unit, String how) {
-        return new Row(name, unit, Better.LESS, how, Optional.empty());
-    }
-
-    Row aim(Aim newAim) {
-        return new Row(name, unit, better, how, Optional.of(newAim));
+        return new Row(name, unit, Better.LESS, how);
     }
 
     /** The figures of two rows: the median and the 99th percentile in milliseconds. */

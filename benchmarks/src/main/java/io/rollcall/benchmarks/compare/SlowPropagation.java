@@ -33,7 +33,6 @@ final class SlowPropagation {
 
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(150);
-    private static final double MAX_SECONDS = 91;
 
     private final CompareSettings settings;
     private final Reference reference;
@@ -71,7 +70,6 @@ final class SlowPropagation {
                         "s",
                         "its process is killed right after it registered and renewed once; until GET of it is"
                                 + " answered 404 by all three nodes; 3,000 others go on renewing each 30 s")
-                .aim(Aim.atMost(MAX_SECONDS))
                 .measured(results.get(0), results.get(1))));
     }
 

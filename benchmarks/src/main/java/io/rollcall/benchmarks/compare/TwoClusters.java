@@ -21,7 +21,7 @@ final class TwoClusters implements AutoCloseable {
     /** Rate for measuring the cost of renewals. High enough that the nodes' cost at rest matters little. */
     private static final int COSTED_RENEWALS_A_SECOND = 2_000;
 
-    /** Long enough for the resolution of processor time, which is 10 ms. */
+    /** Long enough for the resolution of CPU time, which is 10 ms. */
     private static final Duration REST_WINDOW = Duration.ofSeconds(5);
 
     private static final Duration SLICE = Duration.ofMillis(500);
@@ -97,10 +97,8 @@ final class TwoClusters implements AutoCloseable {
                         + " this from its registry, not from its caches";
         rounds(
                 List.of(
-                        Row.less("registration at A to visible at B: p50", "ms", how)
-                                .aim(Aim.atMost(10)),
-                        Row.less("registration at A to visible at B: p99", "ms", how)
-                                .aim(Aim.atMost(50))),
+                        Row.less("registration at A to visible at B: p50", "ms", how),
+                        Row.less("registration at A to visible at B: p99", "ms", how)),
                 (side, round) -> Row.p50AndP99(Visibility.ofNewcomers(
                                 clusters.of(side).a(),
                                 clusters.of(side).b(),
@@ -126,10 +124,8 @@ final class TwoClusters implements AutoCloseable {
                 + " of the kind: its clients ask each 30 s, see the rows of its clients";
         report.add(List.of(
                 Row.less("registration at A to our watching client of B: p50", "ms", how)
-                        .aim(Aim.atMost(15))
                         .measured(p50, List.of()),
                 Row.less("registration at A to our watching client of B: p99", "ms", how)
-                        .aim(Aim.atMost(60))
                         .measured(p99, List.of())));
     }
 
@@ -141,11 +137,10 @@ final class TwoClusters implements AutoCloseable {
         rounds(
                 List.of(
                         Row.less(
-                                        "cluster of three, 1,000 renewals: processor time",
-                                        "ms",
-                                        how
-                                                + "; what the three processes used meanwhile, less what they use in as long at rest")
-                                .aim(Aim.times(10)),
+                                "cluster of three, 1,000 renewals: CPU time",
+                                "ms",
+                                how
+                                        + "; what the three processes used meanwhile, less what they use in as long at rest"),
                         Row.less(
                                 "cluster of three, 1,000 renewals: bytes between nodes",
                                 "bytes",

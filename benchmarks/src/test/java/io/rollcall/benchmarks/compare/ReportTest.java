@@ -22,24 +22,20 @@ class ReportTest {
         report.fact("machine", "two processors");
         report.add(List.of(
                 Row.more("renew", "requests/s", "as fast as answers come")
-                        .aim(Aim.times(4))
                         .measured(List.of(900.0, 1000.0, 1100.0), List.of(100.0, 100.0, 100.0)),
-                Row.less("watch <p99>", "ms", "one side only")
-                        .aim(Aim.atMost(60))
-                        .measured(List.of(75.0), List.of()),
+                Row.less("watch <p99>", "ms", "one side only").measured(List.of(75.0), List.of()),
                 Row.less("slower", "ms", "we are worse here").measured(List.of(2.0), List.of(1.0))));
         report.leaveOut("kill -9", "takes minutes");
         return report;
     }
 
     @Test
-    void the_table_has_median_range_ratio_and_aim() {
+    void the_table_has_median_range_and_ratio() {
         assertThat(report().markdown())
                 .contains("- machine: two processors")
-                .contains(
-                        "| renew | requests/s | 1000 (900 to 1100) | 100 (100 to 100) | 10.0 (9.00 to 11.0) | 4.00 times: met |")
-                .contains("| watch <p99> | ms | 75.0 (75.0 to 75.0) | - | - | at most 60.0: **missed** |")
-                .contains("| slower | ms | 2.00 (2.00 to 2.00) | 1.00 (1.00 to 1.00) | 0.50 (0.50 to 0.50) |  |")
+                .contains("| renew | requests/s | 1000 (900 to 1100) | 100 (100 to 100) | 10.0 (9.00 to 11.0) |")
+                .contains("| watch <p99> | ms | 75.0 (75.0 to 75.0) | - | - |")
+                .contains("| slower | ms | 2.00 (2.00 to 2.00) | 1.00 (1.00 to 1.00) | 0.50 (0.50 to 0.50) |")
                 .contains("- kill -9: takes minutes")
                 .contains("- renew: as fast as answers come");
     }
@@ -52,7 +48,6 @@ class ReportTest {
         assertThat(json.at("/facts/machine").asText()).isEqualTo("two processors");
         assertThat(json.at("/rows/0/rollcall/rounds").toString()).isEqualTo("[900.0,1000.0,1100.0]");
         assertThat(json.at("/rows/0/timesBetter/median").asDouble()).isEqualTo(10);
-        assertThat(json.at("/rows/0/met").asBoolean()).isTrue();
         assertThat(json.at("/rows/1").has("spring")).isFalse();
         assertThat(json.at("/leftOut/kill -9").asText()).isEqualTo("takes minutes");
         assertThat(directory.resolve("results/compare.md")).exists();

@@ -47,19 +47,6 @@ class ResultTest {
     }
 
     @Test
-    void an_aim_applies_to_the_median_ratio_or_to_rollcalls_median() {
-        Row faster = RATE.aim(Aim.times(3));
-        Row small = COST.aim(Aim.atMost(20));
-
-        assertThat(faster.measured(List.of(30.0), List.of(10.0)).met()).contains(true);
-        assertThat(faster.measured(List.of(29.0), List.of(10.0)).met()).contains(false);
-        assertThat(faster.measured(List.of(29.0), List.of()).met()).isEmpty();
-        assertThat(small.measured(List.of(20.0), List.of()).met()).contains(true);
-        assertThat(small.measured(List.of(21.0), List.of()).met()).contains(false);
-        assertThat(RATE.measured(List.of(1.0), List.of(2.0)).met()).isEmpty();
-    }
-
-    @Test
     void the_order_of_the_sides_alternates() throws Exception {
         List<String> order = new ArrayList<>();
 
