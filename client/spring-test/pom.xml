@@ -16,6 +16,8 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.cloud.version>2025.0.0</spring.cloud.version>
+    <spring.admin.version>3.5.9</spring.admin.version>
+    <servlet.gateway>spring-cloud-starter-gateway-server-webmvc</servlet.gateway>
     <!-- Those of this Spring Boot instead of the server's: users have them too. -->
     <jackson.version>2.21.4</jackson.version>
     <logback.version>1.5.34</logback.version>
@@ -90,10 +92,55 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- These tests mostly start applications, which the fast compiler alone does sooner. -->
+          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.awt.headless=true ${test.jvm.flags}</argLine>
+        </configuration>
         <executions>
+          <!-- The contract has spring-retry, so these tests show that the starter repeats calls without it. -->
           <execution>
+            <id>both-clients</id>
             <goals>
               <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <excludedGroups>contract</excludedGroups>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.retry:spring-retry</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <!-- The same test runs twice, and only the dependency differs. -->
+          <execution>
+            <id>contract-with-starter</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>contract</groups>
+              <reportNameSuffix>starter</reportNameSuffix>
+              <classpathDependencyExcludes>
+                <exclude>org.springframework.cloud:spring-cloud-netflix-eureka-client</exclude>
+                <exclude>com.netflix.eureka:eureka-client</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>contract-with-netflix</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>contract</groups>
+              <reportNameSuffix>netflix</reportNameSuffix>
+              <classpathDependencyExcludes>
+                <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
+              </classpathDependencyExcludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>verify</id>
+            <goals>
               <goal>verify</goal>
             </goals>
           </execution>
@@ -146,16 +193,84 @@
           <artifactId>spring-cloud-starter-netflix-eureka-client</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>org.springframework.cloud</groupId>
+          <artifactId>spring-cloud-starter-config</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.cloud</groupId>
+          <artifactId>spring-cloud-starter-openfeign</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.cloud</groupId>
+          <artifactId>${servlet.gateway}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.retry</groupId>
+          <artifactId>spring-retry</artifactId>
+          <version>2.0.12</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>de.codecentric</groupId>
+          <artifactId>spring-boot-admin-server-cloud</artifactId>
+          <version>${spring.admin.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-starter-thymeleaf</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
-    <!-- The same tests with Spring Boot 4. -->
+    <!-- The same tests with other versions of Spring Boot. The script `matrix` runs all. -->
+    <profile>
+      <id>boot3.3</id>
+      <properties>
+        <spring.boot.version>3.3.13</spring.boot.version>
+        <spring.cloud.version>2023.0.5</spring.cloud.version>
+        <spring.admin.version>3.3.6</spring.admin.version>
+        <servlet.gateway>spring-cloud-starter-gateway-mvc</servlet.gateway>
+        <jackson.version>2.17.3</jackson.version>
+        <logback.version>1.5.18</logback.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>boot3.4</id>
+      <properties>
+        <spring.boot.version>3.4.13</spring.boot.version>
+        <spring.cloud.version>2024.0.2</spring.cloud.version>
+        <spring.admin.version>3.4.7</spring.admin.version>
+        <servlet.gateway>spring-cloud-starter-gateway-mvc</servlet.gateway>
+        <jackson.version>2.18.5</jackson.version>
+        <logback.version>1.5.22</logback.version>
+      </properties>
+    </profile>
+    <profile>
+      <id>boot4.0</id>
+      <properties>
+        <spring.boot.version>4.0.8</spring.boot.version>
+        <spring.cloud.version>2025.1.2</spring.cloud.version>
+        <spring.admin.version>4.0.4</spring.admin.version>
+        <jackson.version>2.21.5</jackson.version>
+        <logback.version>1.5.38</logback.version>
+        <junit.version>6.0.3</junit.version>
+      </properties>
+    </profile>
+    <!-- The newest version. -->
     <profile>
       <id>boot4</id>
       <properties>
-        <spring.boot.version>4.2.0</spring.boot.version>
-        <spring.cloud.version>2026.0.0</spring.cloud.version>
-        <jackson.version>2.21.8</jackson.version>
-        <logback.version>1.6.6</logback.version>
+        <spring.boot.version>4.2.1</spring.boot.version>
+        <spring.cloud.version>2026.0.1</spring.cloud.version>
+        <spring.admin.version>4.2.0</spring.admin.version>
+        <jackson.version>2.21.9</jackson.version>
+        <logback.version>1.6.8</logback.version>
         <junit.version>6.1.3</junit.version>
       </properties>
     </profile>

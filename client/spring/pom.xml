@@ -14,9 +14,10 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- The oldest versions that work. The tests also run with Spring Boot 4. -->
+    <!-- The same class files run on Spring Boot 3.3 to 4: see client/spring-test/matrix. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.cloud.version>2025.0.0</spring.cloud.version>
+    <spring.admin.version>3.5.9</spring.admin.version>
     <!-- Those of this Spring Boot instead of the server's. -->
     <jackson.version>2.21.4</jackson.version>
     <logback.version>1.5.34</logback.version>
@@ -61,6 +62,38 @@
       <artifactId>spring-boot-starter-actuator</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-config-client</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-openfeign</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-gateway-server-mvc</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>de.codecentric</groupId>
+      <artifactId>spring-boot-admin-server-cloud</artifactId>
+      <version>${spring.admin.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-thymeleaf</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -92,11 +125,6 @@
         </property>
       </activation>
       <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-web</artifactId>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-test</artifactId>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Two applications that call each other. No module of Rollcall: they use its published artifacts, as yours do, and build
-  in any folder. For Spring Boot 4: mvn package -Dspring.boot.version=4.2.0 -Dspring.cloud.version=2026.0.0
+  Three applications that call each other. No module of Rollcall: they use its published artifacts, as yours do, and build
+  in any folder. For Spring Boot 4: mvn package -Dspring.boot.version=4.2.1 -Dspring.cloud.version=2026.0.1
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -12,6 +12,7 @@
   <packaging>pom</packaging>
 
   <modules>
+    <module>counter</module>
     <module>orders</module>
     <module>shop</module>
   </modules>

@@ -9,23 +9,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Publishes a {@link HeartbeatEvent} when the registry has changed. Spring Cloud Gateway then computes all its routes
  * anew, so all changes within a second share one event.
  */
-final class ChangeEvents implements Flow.Subscriber<RegistryChange>, AutoCloseable {
+final class ChangeEvents implements Flow.Subscriber<RegistryChange>, ApplicationListener<ApplicationContextEvent> {
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-    private final ApplicationEventPublisher events;
+    private final RegistryClient client;
+    private final ApplicationContext context;
     private final AtomicLong count = new AtomicLong();
     private final AtomicBoolean pending = new AtomicBoolean();
     private volatile boolean closed;
 
-    ChangeEvents(RegistryClient client, ApplicationEventPublisher events) {
-        this.events = events;
-        client.changes().subscribe(this);
+    ChangeEvents(RegistryClient client, ApplicationContext context) {
+        this.client = client;
+        this.context = context;
+    }
+
+    /** An earlier event would create listeners while the context still starts. A closed context refuses events. */
+    @Override
+    public void onApplicationEvent(ApplicationContextEvent event) {
+        if (!event.getApplicationContext().equals(context)) {
+            return;
+        }
+        if (event instanceof ContextRefreshedEvent) {
+            client.changes().subscribe(this);
+        } else if (event instanceof ContextClosedEvent) {
+            closed = true;
+        }
     }
 
     @Override
@@ -43,7 +61,7 @@ final class ChangeEvents implements Flow.Subscriber<RegistryChange>, AutoCloseab
     private void publish() {
         pending.set(false);
         if (!closed) {
-            events.publishEvent(new HeartbeatEvent(this, count.incrementAndGet()));
+            context.publishEvent(new HeartbeatEvent(this, count.incrementAndGet()));
         }
     }
 
@@ -52,10 +70,4 @@ final class ChangeEvents implements Flow.Subscriber<RegistryChange>, AutoCloseab
 
     @Override
     public void onComplete() {}
-
-    /** A closed context refuses events. */
-    @Override
-    public void close() {
-        closed = true;
-    }
 }

@@ -11,15 +11,13 @@ import org.springframework.cloud.client.ServiceInstance;
 /** The lists of the registry in Spring's types. Each call of a balanced client asks for one. Thread-safe. */
 final class InstanceLists {
     private final RegistryClient client;
-    private final RefusedInstances refused;
     /** The last list of each service that has instances. */
     private final ConcurrentMap<String, Converted> converted = new ConcurrentHashMap<>();
 
     private record Converted(List<Instance> from, List<ServiceInstance> to) {}
 
-    InstanceLists(RegistryClient client, RefusedInstances refused) {
+    InstanceLists(RegistryClient client) {
         this.client = client;
-        this.refused = refused;
     }
 
     /** @param service a virtual address or the name of an application, in any letter case */
@@ -40,7 +38,7 @@ final class InstanceLists {
                             .toList());
             converted.put(service, last);
         }
-        return refused.without(last.to);
+        return last.to;
     }
 
     /** Names of the applications with an instance that is up, in lower case as with Eureka. */

@@ -1,26 +1,40 @@
 package io.rollcall.spring;
 
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Labels;
 import io.rollcall.client.model.LeaseTerms;
-import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.Vips;
+import io.rollcall.spring.monitoring.Actuator;
+import io.rollcall.spring.monitoring.WebServer;
+import io.rollcall.spring.settings.CurrentSettings;
+import io.rollcall.spring.settings.InitialStatus;
+import io.rollcall.spring.settings.Zone;
 import java.net.URI;
-import java.util.Locale;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.commons.util.InetUtils;
-import org.springframework.core.env.Environment;
 
-/** The instance of this application, computed from its current properties: the port is known once the server runs. */
+/**
+ * The instance of this application, computed from its current properties: the port is known once the server runs.
+ * Thread-safe.
+ */
 public final class OwnRegistration implements Registration {
-    private final Environment environment;
+    private final CurrentSettings settings;
+    private final WebServer server;
     private final InetUtils.HostInfo machine;
+    private final Map<String, String> metadata = Collections.synchronizedMap(new TreeMap<>());
+    /** The entries that the starter last put into the metadata. Guarded by the metadata. */
+    private Map<String, String> configured = Map.of();
 
-    OwnRegistration(Environment environment, InetUtils.HostInfo machine) {
-        this.environment = environment;
+    OwnRegistration(CurrentSettings settings, WebServer server, InetUtils.HostInfo machine) {
+        this.settings = settings;
+        this.server = server;
         this.machine = machine;
     }
 
@@ -32,107 +46,110 @@ public final class OwnRegistration implements Registration {
     Instance instance() {
         RollcallProperties.Own own = own();
         String service = getServiceId();
-        Port port = new Port(getPort(), !isSecure());
-        Instance instance = Instance.of(service, getInstanceId(), getHost(), address(own), port)
-                .withStatus(InstanceStatus.valueOf(own.initialStatus().toUpperCase(Locale.ROOT)))
+        Port port = new Port(plainPort(), Objects.requireNonNullElse(own.plain(), !isSecure()));
+        Instance instance = Instance.of(service, getInstanceId(), getHost(), address(), port)
+                .withStatus(InitialStatus.of(settings.get()))
+                .withVips(new Vips(or(own.virtualAddress(), service), or(own.secureVirtualAddress(), service)))
+                .withLabels(new Labels(null, Labels.NONE.countryId(), own.group(), null))
                 .withLease(new LeaseTerms(
                         (int) own.renewal().toSeconds(), (int) own.lease().toSeconds()))
-                .withMetadata(getMetadata())
-                .withLinks(links());
-        return isSecure() ? instance.withSecurePort(new Port(getPort(), true)) : instance;
+                .withMetadata(entriesWithValues())
+                .withLinks(actuator().links(own.links()));
+        return isSecure() || own.securePort() != null
+                ? instance.withSecurePort(new Port(securePort(), isSecure()))
+                : instance;
     }
 
     private RollcallProperties.Own own() {
-        return RollcallProperties.current(environment).instance();
+        return settings.get().instance();
     }
 
-    private String address(RollcallProperties.Own own) {
-        String address = own.ipAddress();
-        return address == null ? machine.getIpAddress() : address;
+    private static String or(@Nullable String given, String otherwise) {
+        return given == null || given.isBlank() ? otherwise : given;
     }
 
-    private Links links() {
-        String server = getUri().toString();
-        int managementPort = managementPort();
-        String management = managementPort == getPort()
-                ? server + property("server.servlet.context-path", "")
-                : "http://" + getHost() + ":" + managementPort;
-        String base = management
-                + property("management.server.base-path", "")
-                + property("management.endpoints.web.base-path", "/actuator");
-        return new Links(
-                server + "/",
-                base + "/info",
-                isSecure() ? null : base + "/health",
-                isSecure() ? base + "/health" : null);
+    private String address() {
+        return or(own().ipAddress(), machine.getIpAddress());
     }
 
-    private int managementPort() {
-        return environment.getProperty("local.management.port", Integer.class, getPort());
-    }
-
-    private String property(String name, String otherwise) {
-        String value = environment.getProperty(name, otherwise);
-        return value.equals("/") ? "" : value;
+    private Actuator actuator() {
+        return new Actuator(server, getHost(), getPort(), isSecure());
     }
 
     @Override
     public String getServiceId() {
-        String name = own().application();
-        return name == null ? environment.getProperty("spring.application.name", "application") : name;
+        return or(own().application(), "application");
     }
 
     @Override
     public String getInstanceId() {
-        String id = own().id();
-        return id == null ? getHost() + ":" + getServiceId() + ":" + getPort() : id;
+        return or(own().id(), getHost() + ":" + getServiceId() + ":" + getPort());
     }
 
     @Override
     public String getHost() {
-        RollcallProperties.Own own = own();
-        if (own.preferIpAddress()) {
-            return address(own);
-        }
-        String host = own.hostname();
-        return host == null ? machine.getHostname() : host;
+        return own().preferIpAddress() ? address() : or(own().hostname(), machine.getHostname());
     }
 
     /** Returns 0 while the port is unknown. */
     @Override
     public int getPort() {
-        @Nullable Integer given = own().port();
-        return given != null && given > 0 ? given : environment.getProperty("local.server.port", Integer.class, 0);
+        return isSecure() ? securePort() : plainPort();
+    }
+
+    private int plainPort() {
+        Integer given = own().port();
+        return given != null && given > 0 ? given : server.port();
+    }
+
+    private int securePort() {
+        Integer given = own().securePort();
+        if (given == null) {
+            return plainPort();
+        }
+        return given > 0 ? given : server.port();
     }
 
     @Override
     public boolean isSecure() {
         Boolean given = own().secure();
-        return given == null ? hasTls() : given;
-    }
-
-    private boolean hasTls() {
-        return environment.getProperty("server.ssl.enabled", Boolean.class, true)
-                && (environment.containsProperty("server.ssl.bundle")
-                        || environment.containsProperty("server.ssl.key-store")
-                        || environment.containsProperty("server.ssl.certificate"));
+        return given == null ? server.hasTls() : given;
     }
 
     @Override
     public URI getUri() {
-        return URI.create((isSecure() ? "https" : "http") + "://" + getHost() + ":" + getPort());
+        return URI.create((isSecure() ? "https://" : "http://") + HostAndPort.join(getHost(), getPort()));
     }
 
-    /** The entry {@code management.port} is the one that Eureka's starter sets, and that monitoring tools read. */
+    /**
+     * Returns the same map each time. Entries that are added before the registration or a refresh reach the registry,
+     * and take precedence over the properties.
+     */
     @Override
     public Map<String, String> getMetadata() {
-        RollcallProperties properties = RollcallProperties.current(environment);
-        Map<String, String> metadata = new TreeMap<>(properties.instance().metadata());
-        metadata.putIfAbsent("management.port", String.valueOf(managementPort()));
-        String zone = Zone.of(properties);
+        Map<String, String> now = new TreeMap<>(actuator().metadata());
+        String zone = Zone.published(settings.get());
         if (!zone.isEmpty()) {
-            metadata.putIfAbsent("zone", zone);
+            now.put("zone", zone);
+        }
+        now.putAll(own().metadata());
+        synchronized (metadata) {
+            if (!now.equals(configured)) {
+                configured.forEach(metadata::remove);
+                now.forEach(metadata::putIfAbsent);
+                configured = now;
+            }
         }
         return metadata;
+    }
+
+    private Map<String, String> entriesWithValues() {
+        Map<String, String> copy = new TreeMap<>();
+        getMetadata().forEach((key, value) -> {
+            if (value != null) {
+                copy.put(key, value);
+            }
+        });
+        return copy;
     }
 }

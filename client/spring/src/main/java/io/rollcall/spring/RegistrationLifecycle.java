@@ -1,99 +1,113 @@
 package io.rollcall.spring;
 
-import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.spring.monitoring.HealthChecks;
+import io.rollcall.spring.settings.CurrentSettings;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
-import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
-import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
 
 /**
- * Registers this application once its web server runs, shows it to callers while it accepts traffic, and removes it
- * before the web server stops. Spring starts the highest phase last, and stops it first. Tests may stop and start a
- * context repeatedly.
+ * Keeps the registration of this application in step with its readiness, health and properties, and removes it before
+ * the web server stops. Spring starts the highest phase last, and stops it first. Tests may stop and start a context
+ * repeatedly.
  */
-final class RegistrationLifecycle implements AutoServiceRegistration, SmartLifecycle {
+class RegistrationLifecycle implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(RegistrationLifecycle.class);
 
-    private final RollcallServiceRegistry registry;
-    private final OwnRegistration registration;
-    private final ApplicationAvailability availability;
-    private final ApplicationEventPublisher events;
-    private final Environment environment;
+    final RollcallServiceRegistry registry;
+    final OwnRegistration registration;
+    final CurrentSettings settings;
+    final ApplicationContext context;
+
     private volatile boolean running;
-    private volatile boolean registered;
+    private Optional<HealthChecks> checks = Optional.empty();
+    /** The properties that the checks follow; null while stopped. */
+    private RollcallProperties.@Nullable HealthCheck checked;
 
     RegistrationLifecycle(
             RollcallServiceRegistry registry,
             OwnRegistration registration,
-            ApplicationAvailability availability,
-            ApplicationEventPublisher events,
-            Environment environment) {
+            CurrentSettings settings,
+            ApplicationContext context) {
         this.registry = registry;
         this.registration = registration;
-        this.availability = availability;
-        this.events = events;
-        this.environment = environment;
+        this.settings = settings;
+        this.context = context;
     }
 
     @Override
     public void start() {
         running = true;
-        RollcallProperties properties = RollcallProperties.current(environment);
-        if (properties.instance().register() && registration.hasPort()) {
-            Instance instance = registration.instance();
-            registry.register(instance);
-            registered = true;
-            log.info("registering {} {} at {}", instance.app(), instance.id(), registration.getUri());
-            if (availability.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC) {
-                registry.acceptTraffic();
-            }
-        } else if (properties.instance().register()) {
-            log.info(
-                    "this application is not registered, because it has no web server; {}.instance.port names a port",
-                    RollcallProperties.PREFIX);
+        // Placeholders such as ${local.server.port} have a value only now.
+        followHealth(settings.reload().instance().healthCheck());
+    }
+
+    private synchronized void followHealth(RollcallProperties.@Nullable HealthCheck wanted) {
+        if (wanted != null && wanted.equals(checked)) {
+            return;
         }
-        // Spring waits for it, also where nothing is registered: its health is unknown until then.
-        events.publishEvent(new InstanceRegisteredEvent<>(this, properties));
+        boolean starting = checked == null;
+        checked = wanted;
+        checks.ifPresent(HealthChecks::close);
+        checks = Optional.empty();
+        if (wanted == null) {
+            return;
+        }
+        if (wanted.enabled()) {
+            checks = HealthChecks.of(
+                    context, wanted.interval(), good -> report(good ? OwnStatus.Health.GOOD : OwnStatus.Health.BAD));
+            if (checks.isEmpty()) {
+                log.warn(
+                        "{}.instance.health-check.enabled (eureka.client.healthcheck.enabled) has no effect: the"
+                                + " application has no health endpoint; add spring-boot-starter-actuator",
+                        RollcallProperties.PREFIX);
+            }
+        }
+        if (checks.isEmpty()) {
+            report(OwnStatus.Health.GOOD);
+        } else if (starting) {
+            report(OwnStatus.Health.UNCHECKED);
+        }
+        checks.ifPresent(HealthChecks::start);
+    }
+
+    private void report(OwnStatus.Health health) {
+        registry.changeStatus(status -> status.with(health));
     }
 
     @EventListener
     void readinessChanged(AvailabilityChangeEvent<ReadinessState> event) {
-        if (!registered) {
-            return;
-        }
-        if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
-            registry.acceptTraffic();
-        } else {
-            registry.setStatus(registration, InstanceStatus.OUT_OF_SERVICE.name());
+        OwnStatus.Readiness readiness = event.getState() == ReadinessState.ACCEPTING_TRAFFIC
+                ? OwnStatus.Readiness.ACCEPTING
+                : OwnStatus.Readiness.REFUSING;
+        registry.changeStatus(status -> status.with(readiness));
+    }
+
+    /** Runs after {@link io.rollcall.spring.settings.SettingsRefresh}. */
+    @EventListener
+    void refreshed(RefreshScopeRefreshedEvent event) {
+        if (running) {
+            followHealth(settings.get().instance().healthCheck());
+            followProperties();
         }
     }
 
-    @EventListener
-    void refreshed(RefreshScopeRefreshedEvent event) {
-        if (registered) {
-            registry.changeMetadata(registration.getMetadata());
-        }
+    void followProperties() {
+        registry.update(registration);
     }
 
     @Override
     public void stop(Runnable whenStopped) {
         running = false;
-        if (!registered) {
-            whenStopped.run();
-            return;
-        }
-        registered = false;
-        var unused = registry.leave(RollcallProperties.current(environment).stop())
-                .whenComplete((nothing, failure) -> whenStopped.run());
+        followHealth(null);
+        var unused = registry.leave(settings.get()).whenComplete((nothing, failure) -> whenStopped.run());
     }
 
     @Override

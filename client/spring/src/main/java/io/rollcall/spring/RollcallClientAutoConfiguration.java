@@ -3,21 +3,25 @@ package io.rollcall.spring;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;
-import java.net.URI;
+import io.rollcall.spring.settings.Connection;
+import io.rollcall.spring.settings.CurrentSettings;
+import io.rollcall.spring.settings.SettingsReader;
+import io.rollcall.spring.settings.SettingsRefresh;
+import io.rollcall.spring.settings.StarterEnabled;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
-import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Look-ups: the client, and what Spring asks for lists. */
 @AutoConfiguration(
@@ -27,26 +31,27 @@ import org.springframework.context.annotation.Configuration;
             "org.springframework.cloud.client.CommonsClientAutoConfiguration",
             "org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration"
         })
-@ConditionalOnDiscoveryEnabled
-@ConditionalOnProperty(value = RollcallProperties.PREFIX + ".enabled", matchIfMissing = true)
-@EnableConfigurationProperties(RollcallProperties.class)
+@Conditional(StarterEnabled.class)
 public class RollcallClientAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(RollcallClientAutoConfiguration.class);
 
     @Bean
+    CurrentSettings rollcallSettings(ConfigurableEnvironment environment) {
+        return new CurrentSettings(SettingsReader.of(environment));
+    }
+
+    /** The properties of the start. Spring would bind them without the Eureka settings. */
+    @Bean
+    RollcallProperties rollcallProperties(CurrentSettings settings) {
+        return settings.get();
+    }
+
+    @Bean
     @ConditionalOnMissingBean
     RegistryClient rollcallClient(RollcallProperties properties) {
-        ClientSettings.Builder settings = ClientSettings.builder()
-                .servers(properties.servers().stream().map(URI::create).toList())
-                .zone(Zone.of(properties))
-                .refreshInterval(properties.refreshInterval())
-                .distrust(properties.distrust())
-                // The registration has left before the client is closed, unless no server answers.
-                .closeTimeout(Duration.ofSeconds(1));
-        if (properties.trustedFile() != null) {
-            settings.trust(properties.trustedFile());
-        }
-        RegistryClient client = RegistryClient.start(settings.build());
+        ClientSettings.Builder builder = Connection.settings(properties);
+        ClientSettings settings = (properties.lookUp() ? builder : builder.withoutLookUp()).build();
+        RegistryClient client = RegistryClient.start(settings);
         Duration limit = properties.startTimeout();
         try {
             if (limit.toMillis() > 0) {
@@ -57,24 +62,26 @@ public class RollcallClientAutoConfiguration {
                     "no registry answered within {} ms, so no service is known yet; check {}.servers: {}",
                     limit.toMillis(),
                     RollcallProperties.PREFIX,
-                    settings.build().servers());
+                    settings.servers());
         }
         return client;
     }
 
     @Bean
-    RefusedInstances rollcallRefusedInstances() {
-        return new RefusedInstances(System::nanoTime);
+    SettingsRefresh rollcallSettingsRefresh(
+            CurrentSettings settings, RegistryClient client, RollcallProperties properties) {
+        return new SettingsRefresh(settings, client, properties);
     }
 
     @Bean
-    InstanceLists rollcallInstanceLists(RegistryClient client, RefusedInstances refused) {
-        return new InstanceLists(client, refused);
+    InstanceLists rollcallInstanceLists(RegistryClient client) {
+        return new InstanceLists(client);
     }
 
     @Bean
-    ChangeEvents rollcallChangeEvents(RegistryClient client, ApplicationEventPublisher events) {
-        return new ChangeEvents(client, events);
+    @Lazy(false)
+    ChangeEvents rollcallChangeEvents(RegistryClient client, ApplicationContext context) {
+        return new ChangeEvents(client, context);
     }
 
     @Configuration(proxyBeanMethods = false)

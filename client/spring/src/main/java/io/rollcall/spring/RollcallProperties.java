@@ -2,13 +2,13 @@ package io.rollcall.spring;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.core.env.Environment;
 
 /**
  * The properties of the starter.
@@ -16,11 +16,16 @@ import org.springframework.core.env.Environment;
  * @param enabled whether this application uses the registry
  * @param servers base URLs of the registry's servers; a name and a secret may stand before the host
  * @param trustedFile certificates (PEM) of the authorities behind https servers; those of Java by default
- * @param zone the zone of this application, whose servers and instances it prefers; by default the metadata entry zone
+ * @param zone the zone of this application, whose servers and instances it prefers; also its metadata entry zone
  * @param order place of this registry among several discovery clients; the lowest is asked first
  * @param refreshInterval time between two polls while no server can push changes
  * @param startTimeout how long the start waits for the first list; zero does not wait
  * @param distrust how long the registry must report that most instances are gone until they get no more calls
+ * @param serversByZone instead of servers: their URLs by zone; without zone, the first zone is asked first
+ * @param lookUp whether the application reads the registry; if not, it finds no instance
+ * @param onlyUp whether look-ups return only instances that are UP
+ * @param connectTimeout longest time to connect to a server
+ * @param requestTimeout longest time to register, renew or cancel at one server
  */
 @ConfigurationProperties(RollcallProperties.PREFIX)
 public record RollcallProperties(
@@ -33,8 +38,46 @@ public record RollcallProperties(
         @DefaultValue("5s") Duration startTimeout,
         @DefaultValue("2m") Duration distrust,
         @DefaultValue Own instance,
-        @DefaultValue Stop stop) {
+        @DefaultValue Stop stop,
+        @DefaultValue Map<String, List<String>> serversByZone,
+        @DefaultValue("true") boolean lookUp,
+        @DefaultValue("true") boolean onlyUp,
+        @DefaultValue("3s") Duration connectTimeout,
+        @DefaultValue("8s") Duration requestTimeout) {
     static final String PREFIX = "spring.cloud.rollcall";
+
+    @ConstructorBinding
+    public RollcallProperties {}
+
+    /** Creates properties with the defaults for all that follow {@code stop}. */
+    public RollcallProperties(
+            boolean enabled,
+            List<String> servers,
+            @Nullable Path trustedFile,
+            @Nullable String zone,
+            int order,
+            Duration refreshInterval,
+            Duration startTimeout,
+            Duration distrust,
+            Own instance,
+            Stop stop) {
+        this(
+                enabled,
+                servers,
+                trustedFile,
+                zone,
+                order,
+                refreshInterval,
+                startTimeout,
+                distrust,
+                instance,
+                stop,
+                Map.of(),
+                true,
+                true,
+                Duration.ofSeconds(3),
+                Duration.ofSeconds(8));
+    }
 
     /**
      * The instance that this application registers.
@@ -46,11 +89,16 @@ public record RollcallProperties(
      * @param ipAddress address of this machine; that of its first network card by default
      * @param preferIpAddress whether others call the address instead of the host name
      * @param port port that others call; that of the web server by default
-     * @param secure whether that port expects TLS; by default, if server.ssl is set
-     * @param initialStatus status until the application accepts traffic
+     * @param secure whether others call it with TLS; by default, if server.ssl is set
+     * @param initialStatus STARTING ends when the application accepts traffic; OUT_OF_SERVICE and DOWN stay
      * @param renewal time between two renewals, in whole seconds
      * @param lease time after the last renewal until the instance expires, in whole seconds
      * @param metadata free entries, such as zone and weight
+     * @param virtualAddress comma-separated names by which callers find it; application by default
+     * @param secureVirtualAddress the same for Eureka clients that ask for TLS; application by default
+     * @param group name of a group of applications, for tools that read it
+     * @param securePort port for TLS if it differs from port; 0 is that of the web server
+     * @param plain whether port accepts calls without TLS; by default, if secure is false
      */
     public record Own(
             @DefaultValue("true") boolean register,
@@ -64,7 +112,78 @@ public record RollcallProperties(
             @DefaultValue("STARTING") String initialStatus,
             @DefaultValue("30s") Duration renewal,
             @DefaultValue("90s") Duration lease,
-            @DefaultValue Map<String, String> metadata) {}
+            @DefaultValue Map<String, String> metadata,
+            @Nullable String virtualAddress,
+            @Nullable String secureVirtualAddress,
+            @Nullable String group,
+            @Nullable Integer securePort,
+            @Nullable Boolean plain,
+            @DefaultValue Pages links,
+            @DefaultValue HealthCheck healthCheck) {
+        @ConstructorBinding
+        public Own {}
+
+        /** Creates properties with the defaults for all that follow {@code metadata}. */
+        public Own(
+                boolean register,
+                @Nullable String application,
+                @Nullable String id,
+                @Nullable String hostname,
+                @Nullable String ipAddress,
+                boolean preferIpAddress,
+                @Nullable Integer port,
+                @Nullable Boolean secure,
+                String initialStatus,
+                Duration renewal,
+                Duration lease,
+                Map<String, String> metadata) {
+            this(
+                    register,
+                    application,
+                    id,
+                    hostname,
+                    ipAddress,
+                    preferIpAddress,
+                    port,
+                    secure,
+                    initialStatus,
+                    renewal,
+                    lease,
+                    metadata,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    new Pages(null, null, null, null),
+                    new HealthCheck(false, Duration.ofSeconds(30)));
+        }
+    }
+
+    /**
+     * The links that the registry shows for this instance.
+     *
+     * @param home URL or path of the home page; / by default
+     * @param status URL, or path below the context path, of the status page; the actuator's info by default
+     * @param health URL, or path below the context path, of the health check; the actuator's health by default
+     * @param secureHealth URL of the health check with TLS; by default health, if that has TLS
+     */
+    public record Pages(
+            @Nullable String home, @Nullable String status, @Nullable String health, @Nullable String secureHealth) {}
+
+    /**
+     * Whether the health of the application decides its status.
+     *
+     * @param enabled whether the instance is DOWN while the actuator's health is not UP
+     * @param interval time between two checks of the health
+     */
+    public record HealthCheck(@DefaultValue("false") boolean enabled, @DefaultValue("30s") Duration interval) {
+        public HealthCheck {
+            if (interval.isNegative() || interval.isZero()) {
+                throw new IllegalArgumentException("interval " + interval + " is not more than zero");
+            }
+        }
+    }
 
     /**
      * How the application leaves.
@@ -74,8 +193,37 @@ public record RollcallProperties(
      */
     public record Stop(@DefaultValue("10s") Duration drainTimeout, @DefaultValue("0s") Duration waitForPollers) {}
 
-    /** Reads the current values: a bean keeps those of the start. */
-    static RollcallProperties current(Environment environment) {
-        return Binder.get(environment).bindOrCreate(PREFIX, RollcallProperties.class);
+    /** Returns a copy whose URLs have no name and no secret. */
+    RollcallProperties withoutSecrets() {
+        Map<String, List<String>> zones = new LinkedHashMap<>();
+        serversByZone.forEach((name, urls) -> zones.put(name, withoutSecrets(urls)));
+        return new RollcallProperties(
+                enabled,
+                withoutSecrets(servers),
+                trustedFile,
+                zone,
+                order,
+                refreshInterval,
+                startTimeout,
+                distrust,
+                instance,
+                stop,
+                zones,
+                lookUp,
+                onlyUp,
+                connectTimeout,
+                requestTimeout);
+    }
+
+    private static List<String> withoutSecrets(List<String> urls) {
+        return urls.stream()
+                .map(url -> url.replaceFirst("(?s)(\\w+://)?.*@", "$1"))
+                .toList();
+    }
+
+    /** Returns only the servers, without their secrets. The metadata may contain secrets too. */
+    @Override
+    public String toString() {
+        return "RollcallProperties[servers=" + withoutSecrets(servers) + "]";
     }
 }

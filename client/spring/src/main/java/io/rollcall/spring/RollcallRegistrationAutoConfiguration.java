@@ -1,6 +1,6 @@
 package io.rollcall.spring;
 
-import io.rollcall.client.RegistryClient;
+import io.rollcall.spring.settings.CurrentSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -9,13 +9,11 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
-import org.springframework.cloud.commons.util.InetUtils;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 
 /**
  * The registration of this application. Spring accepts one of them, so this one steps back if another starter registers
@@ -29,32 +27,38 @@ import org.springframework.core.env.Environment;
             "org.springframework.cloud.consul.serviceregistry.ConsulAutoServiceRegistrationAutoConfiguration"
         },
         beforeName = "org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfiguration")
-@ConditionalOnBean(RegistryClient.class)
-@ConditionalOnProperty(value = "spring.cloud.service-registry.auto-registration.enabled", matchIfMissing = true)
+@ConditionalOnBean(CurrentSettings.class)
 public class RollcallRegistrationAutoConfiguration {
     private static final Logger log = LoggerFactory.getLogger(RollcallRegistrationAutoConfiguration.class);
 
+    private static final String AUTOMATIC = "spring.cloud.service-registry.auto-registration.enabled";
+
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(value = AUTOMATIC, matchIfMissing = true)
     @ConditionalOnMissingBean(AutoServiceRegistration.class)
-    static class Registering {
+    static class Automatic extends RegistrationBeans {
         @Bean
-        OwnRegistration rollcallRegistration(Environment environment, InetUtils network) {
-            return new OwnRegistration(environment, network.findFirstNonLoopbackHostInfo());
+        AutomaticRegistration rollcallRegistrationLifecycle(
+                RollcallServiceRegistry registry,
+                OwnRegistration registration,
+                CurrentSettings settings,
+                ApplicationContext context) {
+            return new AutomaticRegistration(registry, registration, settings, context);
         }
+    }
 
-        @Bean
-        RollcallServiceRegistry rollcallServiceRegistry(RegistryClient client) {
-            return new RollcallServiceRegistry(client);
-        }
-
+    /** The application calls {@link ServiceRegistry#register} itself. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnProperty(value = AUTOMATIC, havingValue = "false")
+    @ConditionalOnMissingBean(ServiceRegistry.class)
+    static class Manual extends RegistrationBeans {
         @Bean
         RegistrationLifecycle rollcallRegistrationLifecycle(
                 RollcallServiceRegistry registry,
                 OwnRegistration registration,
-                ApplicationAvailability availability,
-                ApplicationEventPublisher events,
-                Environment environment) {
-            return new RegistrationLifecycle(registry, registration, availability, events, environment);
+                CurrentSettings settings,
+                ApplicationContext context) {
+            return new RegistrationLifecycle(registry, registration, settings, context);
         }
     }
 

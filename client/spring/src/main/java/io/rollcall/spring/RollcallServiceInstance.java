@@ -1,5 +1,6 @@
 package io.rollcall.spring;
 
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import java.net.URI;
 import java.util.Map;
@@ -19,9 +20,10 @@ public record RollcallServiceInstance(Instance instance) implements ServiceInsta
         return instance.app();
     }
 
+    /** An IPv6 address has brackets, because Spring's balancers put the host into URLs as it is. */
     @Override
     public String getHost() {
-        return instance.hostName();
+        return HostAndPort.host(instance.hostName());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -15,12 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
- * Registers and removes the instance of this application. No method waits for a server: the client repeats what failed.
+ * Registers and removes the instance of this application. No public method waits for a server: what failed is repeated.
  * Thread-safe.
  */
 public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistration> {
@@ -35,42 +38,77 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     /** Longest wait for a server that does not answer. The client goes on until it is closed. */
     private static final Duration DEREGISTER_TIMEOUT = Duration.ofSeconds(2);
-    /** Time until the end of a drain is requested again. */
-    private static final Duration UNDRAIN_RETRY = Duration.ofSeconds(2);
+    /** Time until a failed change of the override is requested again. */
+    private static final Duration OVERRIDE_RETRY = Duration.ofSeconds(2);
 
     private final RegistryClient client;
     /** Calls about the current registration. Held until it is known what the last run has left in the registry. */
-    private volatile HeldCalls calls = new HeldCalls();
+    private HeldCalls calls = new HeldCalls();
 
-    private volatile Optional<InstanceKey> registered = Optional.empty();
-    /** Whether the last run was killed while it drained, so that its override is still there. */
-    private volatile boolean drainedBefore;
+    private @Nullable Instance registered;
+    private OwnStatus status = OwnStatus.AT_START;
+    private CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
+
+    // Held calls use the following fields, and must not take the lock.
+    /** The override that this application has set, in this run or by the drain of a killed one. */
+    private volatile InstanceStatus ownOverride = InstanceStatus.UNKNOWN;
     /** Whether calls that have not ended yet may fail without a reason to worry. */
     private volatile boolean leaving;
-    /** The number of statuses that were requested so far. */
-    private final AtomicInteger statuses = new AtomicInteger();
+    /** The number of changes of the override that were requested so far. */
+    private final AtomicInteger overrides = new AtomicInteger();
 
     RollcallServiceRegistry(RegistryClient client) {
         this.client = client;
-        calls.release();
     }
 
+    /** Registers the instance, or sends its changes if it is registered. */
     @Override
-    public void register(OwnRegistration registration) {
-        register(registration.instance());
+    public synchronized void register(OwnRegistration registration) {
+        Instance configured = registration.instance();
+        configured.key().requireAddressable();
+        status = status.withInitial(configured.status());
+        Instance next = configured.withStatus(status.reported());
+        Instance before = registered;
+        if (before != null && before.key().equals(next.key())) {
+            calls.run(() -> logFailure("change", client.changeInstanceAsync(sent -> changed(sent, before, next))));
+        } else {
+            deregister(registration);
+            log.info("registering {} {} at {}", next.app(), next.id(), registration.getUri());
+            begin(next);
+        }
+        registered = next;
+    }
+
+    /** Keeps the metadata that the application has set at the client itself. */
+    private static Instance changed(Instance sent, Instance before, Instance next) {
+        Map<String, String> metadata = new LinkedHashMap<>(sent.metadata());
+        metadata.keySet()
+                .removeIf(key ->
+                        before.metadata().containsKey(key) && !next.metadata().containsKey(key));
+        metadata.putAll(next.metadata());
+        return next.withMetadata(metadata);
     }
 
     /** Waits for the first list: the registration would replace the mark of a drain. */
-    void register(Instance instance) {
+    private void begin(Instance instance) {
         leaving = false;
-        registered = Optional.of(instance.key());
+        ownOverride = InstanceStatus.UNKNOWN;
+        int number = overrides.incrementAndGet();
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        accepted = answered;
         HeldCalls next = new HeldCalls();
         calls = next;
         next.run(() -> {
-            drainedBefore = known(instance.key())
+            boolean killedWhileDraining = known(instance.key())
                     .map(before -> before.instance().metadata().containsKey(DRAIN_MARK))
                     .orElse(false);
-            logFailure("register", client.registerAsync(instance));
+            CompletionStage<Void> sent = client.registerAsync(instance);
+            logFailure("register", sent);
+            var unused = sent.whenComplete((nothing, failure) -> answered.complete(null));
+            if (killedWhileDraining) {
+                ownOverride = InstanceStatus.OUT_OF_SERVICE;
+                changeOverride(number, InstanceStatus.UNKNOWN);
+            }
         });
         if (client.freshness().source() == Freshness.Source.NONE) {
             var unused = client.readyAsync().thenRun(next::release);
@@ -83,57 +121,81 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         return client.directory().instance(key);
     }
 
-    /** Shows the instance to callers. An override of an operator stays. */
-    void acceptTraffic() {
-        int number = statuses.incrementAndGet();
-        calls.run(() -> {
-            if (drainedBefore) {
-                endOwnDrain(number);
-            } else {
-                logFailure("set UP the status of", client.changeStatusAsync(InstanceStatus.UP));
-            }
-        });
+    /** Waits until a server has answered the registration, unless none has answered the look-ups. */
+    void awaitAccepted(Duration limit) {
+        CompletableFuture<Void> answer;
+        synchronized (this) {
+            answer = accepted.copy();
+        }
+        if (!client.freshness().stale()) {
+            answer.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
     }
 
-    /** Repeats a failed request, because nothing else would end the drain, until another status is requested. */
-    private void endOwnDrain(int number) {
-        CompletionStage<Void> ended = client.undrainAsync();
-        logFailure("end the drain of", ended);
-        var unused = ended.thenRun(() -> drainedBefore = false)
-                .exceptionallyCompose(failure -> after(UNDRAIN_RETRY).thenRun(() -> {
-                    if (statuses.get() == number) {
-                        endOwnDrain(number);
+    /** Sends the changes of the instance if it is registered. */
+    synchronized void update(OwnRegistration registration) {
+        if (registered != null) {
+            register(registration);
+        }
+    }
+
+    /** Sends the resulting status if the instance is registered, and keeps it for a later registration. */
+    synchronized void changeStatus(UnaryOperator<OwnStatus> change) {
+        InstanceStatus before = status.reported();
+        status = change.apply(status);
+        InstanceStatus now = status.reported();
+        if (registered != null && now != before) {
+            calls.run(() -> logFailure("set the status " + now + " of", client.changeStatusAsync(now)));
+        }
+    }
+
+    /**
+     * Repeats a failed request, because nothing else would, until another change is requested.
+     *
+     * @param override UNKNOWN removes it
+     */
+    private void changeOverride(int number, InstanceStatus override) {
+        boolean remove = override == InstanceStatus.UNKNOWN;
+        if (!remove) {
+            ownOverride = override;
+        }
+        CompletionStage<Void> changed = remove ? client.removeOverrideAsync() : client.overrideStatusAsync(override);
+        logFailure("change the override of", changed);
+        var unused = changed.thenRun(() -> ownOverride = override)
+                .exceptionallyCompose(failure -> after(OVERRIDE_RETRY).thenRun(() -> {
+                    if (overrides.get() == number) {
+                        changeOverride(number, override);
                     }
                 }));
     }
 
-    void changeMetadata(Map<String, String> entries) {
-        calls.run(() -> logFailure("change the metadata of", client.changeMetadataAsync(entries)));
-    }
-
+    /** Removes the instance at once. Does nothing if it is not registered. */
     @Override
-    public void deregister(OwnRegistration registration) {
-        if (!abandon()) {
+    public synchronized void deregister(OwnRegistration registration) {
+        if (abandon()) {
             logFailure("deregister", client.deregisterAsync());
         }
     }
 
-    /** Stops what is still to be requested. Returns whether even the registration was. */
+    /** Ends the registration here, and stops what is still to be requested. Returns whether the client has it. */
     private boolean abandon() {
+        if (registered == null) {
+            return false;
+        }
+        registered = null;
         leaving = true;
-        statuses.incrementAndGet();
-        return calls.drop();
+        overrides.incrementAndGet();
+        return !calls.drop();
     }
 
-    /** Whether an operator has taken the instance out of service, and not a drain of this starter. */
-    private boolean isTakenOut() {
-        return !drainedBefore
-                && registered
-                        .flatMap(this::known)
-                        .map(known -> known.registration().overriddenStatus())
-                        .filter(override ->
-                                override == InstanceStatus.OUT_OF_SERVICE || override == InstanceStatus.DOWN)
-                        .isPresent();
+    /** Whether an operator has taken the instance out of service, and not this application. */
+    private boolean isTakenOut(InstanceKey key) {
+        return known(key)
+                .map(known -> known.registration().overriddenStatus())
+                .filter(override -> override == InstanceStatus.OUT_OF_SERVICE || override == InstanceStatus.DOWN)
+                .filter(override -> override != ownOverride)
+                .isPresent();
     }
 
     /**
@@ -142,35 +204,39 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
      *
      * @return completes within about {@code stop.drainTimeout()} and {@code stop.waitForPollers()}
      */
-    CompletionStage<?> leave(RollcallProperties.Stop stop) {
+    synchronized CompletionStage<?> leave(RollcallProperties properties) {
+        RollcallProperties.Stop stop = properties.stop();
+        boolean keepEntry = registered != null && isTakenOut(registered.key());
         CompletionStage<?> told = CompletableFuture.completedFuture(null);
-        if (abandon()) {
+        if (!abandon()) {
             return told;
         }
-        boolean keepEntry = isTakenOut();
         if (keepEntry) {
             log.info("an operator has taken this instance out of service, so its entry stays until its lease ends");
         }
-        // Without a server, callers cannot be notified.
-        if (!stop.drainTimeout().isZero() && !client.freshness().stale()) {
-            // The mark goes first: without it, the drain of a process that is killed now would never end.
-            told = client.changeMetadataAsync(keepEntry ? Map.of() : Map.of(DRAIN_MARK, "true"))
-                    .thenCompose(marked -> client.drainAsync(stop.drainTimeout()))
-                    .toCompletableFuture()
-                    .thenCompose(drained -> after(untilPolled(drained, stop.waitForPollers())))
-                    .completeOnTimeout(
-                            null,
-                            stop.drainTimeout()
-                                    .plus(stop.waitForPollers())
-                                    .plusSeconds(1)
-                                    .toMillis(),
-                            TimeUnit.MILLISECONDS);
+        if (!properties.lookUp()) {
+            // No drain: after a kill, the next run could not read its mark, and would stay out of service.
+            logFailure("take out", client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE));
+            told = after(stop.waitForPollers());
+        } else if (!stop.drainTimeout().isZero() && !client.freshness().stale()) {
+            // Without a server, callers cannot be notified.
+            told = drain(stop, keepEntry);
         }
         return told.exceptionally(failure -> null)
                 .thenCompose(nothing -> (keepEntry ? client.stopRenewingAsync() : client.deregisterAsync())
                         .toCompletableFuture()
                         .completeOnTimeout(null, DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                 .exceptionally(failure -> null);
+    }
+
+    /** The mark goes first: without it, the drain of a process that is killed now would never end. */
+    private CompletionStage<?> drain(RollcallProperties.Stop stop, boolean keepEntry) {
+        Duration limit = stop.drainTimeout().plus(stop.waitForPollers()).plusSeconds(1);
+        return client.changeMetadataAsync(keepEntry ? Map.of() : Map.of(DRAIN_MARK, "true"))
+                .thenCompose(marked -> client.drainAsync(stop.drainTimeout()))
+                .toCompletableFuture()
+                .thenCompose(drained -> after(untilPolled(drained, stop.waitForPollers())))
+                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Returns how long clients that poll may still call this instance, but at most the limit. */
@@ -191,22 +257,33 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     @Override
     public void close() {}
 
+    /**
+     * Overrides the status at the registry until this application stops. UP sets no override, which would hide a loss
+     * of readiness: it removes any, and ends the initial status. CANCEL_OVERRIDE only removes the override.
+     *
+     * @throws IllegalArgumentException if there is no such status
+     * @throws IllegalStateException if the instance is not registered
+     */
     @Override
-    public void setStatus(OwnRegistration registration, String status) {
-        boolean undrain = status.equalsIgnoreCase(CANCEL_OVERRIDE);
-        InstanceStatus wanted = undrain ? InstanceStatus.UP : InstanceStatus.valueOf(status.toUpperCase(Locale.ROOT));
-        statuses.incrementAndGet();
-        calls.run(() -> logFailure(
-                "set the status " + status + " of",
-                undrain ? client.undrainAsync() : client.changeStatusAsync(wanted)));
+    public synchronized void setStatus(OwnRegistration registration, String name) {
+        InstanceStatus wanted = name.equalsIgnoreCase(CANCEL_OVERRIDE)
+                ? InstanceStatus.UNKNOWN
+                : InstanceStatus.valueOf(name.toUpperCase(Locale.ROOT));
+        if (registered == null) {
+            throw new IllegalStateException("this application is not registered, so it has no status to set");
+        }
+        if (wanted == InstanceStatus.UP) {
+            changeStatus(OwnStatus::release);
+        }
+        int number = overrides.incrementAndGet();
+        calls.run(() -> changeOverride(number, wanted == InstanceStatus.UP ? InstanceStatus.UNKNOWN : wanted));
     }
 
     /** Returns the status that callers see, and the override of an operator. */
     @Override
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     public <T> T getStatus(OwnRegistration registration) {
-        Instance own = registration.instance();
-        return (T) known(own.key())
+        return (T) known(new InstanceKey(registration.getServiceId(), registration.getInstanceId()))
                 .map(known -> Map.of(
                         "status", known.instance().status().name(),
                         "overriddenStatus",

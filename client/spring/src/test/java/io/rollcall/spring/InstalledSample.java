@@ -67,7 +67,7 @@ final class InstalledSample implements AutoCloseable {
         return clone.resolve("server/target/rollcall.jar");
     }
 
-    /** Builds both applications in a folder of their own, which it returns. */
+    /** Builds the applications in a folder of their own, which it returns. */
     Path built(String boot, Dependency dependency) throws IOException {
         Path sample = folder.resolve("sample-" + boot + "-" + dependency);
         if (Files.exists(sample)) {
@@ -90,7 +90,7 @@ final class InstalledSample implements AutoCloseable {
                     "org.springframework.cloud</groupId>$1<artifactId>spring-cloud-starter-netflix-eureka-client");
             Files.writeString(pom, netflix);
         }
-        String cloud = boot.startsWith("3.") ? "2025.0.0" : "2026.0.0";
+        String cloud = boot.startsWith("3.") ? "2025.0.0" : "2026.0.1";
         maven(
                 sample,
                 goals + " -Drollcall.version=0.1.0 -Dspring.boot.version=" + boot + " -Dspring.cloud.version=" + cloud);

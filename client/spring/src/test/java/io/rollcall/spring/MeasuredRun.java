@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /**
- * The shop of the sample calls two instances of the orders 50 times a second, while one joins, the other stops and
- * restarts, and the first one is killed. Half of the calls go through Spring Cloud Gateway, half use a WebClient. For
- * each of them, the orders call the shop with a RestClient.
+ * Callers of the sample call two instances of the orders 50 times a second, while one joins, the other stops and
+ * restarts, and the first one is killed. The shop calls through the reactive gateway and with a WebClient, the counter
+ * through the servlet gateway and with OpenFeign. For each call, the orders call the shop with a RestClient.
  */
 final class MeasuredRun implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -33,8 +33,9 @@ final class MeasuredRun implements AutoCloseable {
 
     private final SampleProcesses processes;
     private final Duration oldestList;
-    private final List<Integer> ports = Ports.free(3);
-    private final HttpTarget shop = HttpTarget.at(ports.get(0));
+    private final boolean withCounter;
+    /** Those of the shop, of two orders and of the counter. */
+    private final List<Integer> ports = Ports.free(4);
     /** When the registry first showed the orders at a port as UP. */
     private final Map<Integer, Instant> upSince = new ConcurrentHashMap<>();
 
@@ -58,7 +59,8 @@ final class MeasuredRun implements AutoCloseable {
     }
 
     /** @param oldestList how long callers may use a list after the registry has changed; zero does not wait for it */
-    MeasuredRun(SampleProcesses processes, Duration oldestList) {
+    MeasuredRun(SampleProcesses processes, Duration oldestList, boolean withCounter) {
+        this.withCounter = withCounter;
         this.processes = processes;
         this.oldestList = oldestList;
     }
@@ -70,11 +72,20 @@ final class MeasuredRun implements AutoCloseable {
         TestProcess first = opened(processes.application("orders", ports.get(1)));
         String expected = "1 tea for 3 EUR, from port " + ports.get(1);
         List<String> paths = List.of("/basket", "/orders/tea");
-        await("answers: " + expected, () -> paths.stream()
-                .allMatch(path -> shop.get(path).text().equals(expected)));
+        List<HttpTarget> callers = new ArrayList<>(List.of(HttpTarget.at(ports.get(0))));
+        if (withCounter) {
+            opened(processes.application("counter", ports.get(3)));
+            callers.add(HttpTarget.at(ports.get(3)));
+        }
+        List<String> urls = new ArrayList<>();
+        for (HttpTarget caller : callers) {
+            for (String path : paths) {
+                await("the answer: " + expected, () -> caller.get(path).text().equals(expected));
+                urls.add(caller.url() + path);
+            }
+        }
 
-        SteadyCalls calls = opened(
-                new SteadyCalls(paths.stream().map(path -> shop.url() + path).toList()));
+        SteadyCalls calls = opened(new SteadyCalls(urls));
         TestProcess joined = join("joins", ports.get(2), calls);
         leave("is stopped cleanly", ports.get(1), calls, () -> stop(first));
         join("is restarted", ports.get(1), calls);

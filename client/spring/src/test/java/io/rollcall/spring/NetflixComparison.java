@@ -43,7 +43,7 @@ class NetflixComparison {
         return () -> {
             Path jdk = Path.of(System.getProperty("java.home"));
             try (SampleProcesses processes = SampleProcesses.plain(jdk, applications, server);
-                    MeasuredRun run = new MeasuredRun(processes, OLDEST_LIST)) {
+                    MeasuredRun run = new MeasuredRun(processes, OLDEST_LIST, /* withCounter= */ false)) {
                 return run.outcomes();
             }
         };

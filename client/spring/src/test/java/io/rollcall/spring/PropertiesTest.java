@@ -1,13 +1,26 @@
 package io.rollcall.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rollcall.spring.eureka.EurekaSettings;
+import io.rollcall.spring.settings.Connection;
+import io.rollcall.spring.settings.CurrentSettings;
+import io.rollcall.spring.settings.SettingsReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.env.RandomValuePropertySource;
 import org.springframework.context.support.StaticApplicationContext;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 /** The properties of an application, with those that it has from the Netflix client. */
@@ -19,7 +32,7 @@ class PropertiesTest {
             context.setEnvironment(environment);
             new WeakDefaults().initialize(context);
             new WeakDefaults().initialize(context);
-            return RollcallProperties.current(environment);
+            return new CurrentSettings(SettingsReader.of(environment)).get();
         }
     }
 
@@ -82,6 +95,149 @@ class PropertiesTest {
         environment.setProperty("spring.cloud.rollcall.stop.wait-for-pollers", "65s");
         properties();
         assertThat(environment.getProperty(limit)).isEqualTo("PT1M20S");
+    }
+
+    private List<String> warnings() {
+        return new EurekaSettings(SettingsReader.of(environment).lookup()).warnings();
+    }
+
+    private List<String> serversWithZones() {
+        return Connection.settings(properties()).build().servers().stream()
+                .map(server -> server.base().getHost() + " in " + server.zone())
+                .toList();
+    }
+
+    @Test
+    void a_disabled_starter_sets_nothing() {
+        environment.withProperty("eureka.client.enabled", "false").withProperty("spring.cloud.rollcall.zone", "a");
+
+        assertThat(properties().enabled()).isFalse();
+        assertThat(List.of("cache.enabled", "retry.enabled", "zone", "configurations"))
+                .noneMatch(name -> environment.containsProperty("spring.cloud.loadbalancer." + name));
+    }
+
+    @Test
+    void a_zone_of_the_starter_is_preferred_and_a_metadata_entry_is_not() {
+        environment.setProperty("eureka.instance.metadata-map.zone", "${spring.cloud.loadbalancer.zone:b}");
+        properties();
+        assertThat(environment.getProperty("spring.cloud.loadbalancer.zone")).isEqualTo("b");
+        assertThat(environment.getProperty("spring.cloud.loadbalancer.configurations"))
+                .isNull();
+
+        environment.setProperty("spring.cloud.rollcall.zone", "a");
+        assertThat(environment.getProperty("spring.cloud.loadbalancer.zone")).isEqualTo("a");
+        assertThat(environment.getProperty("spring.cloud.loadbalancer.configurations"))
+                .isEqualTo("zone-preference");
+    }
+
+    @Test
+    void availability_zones_select_and_order_the_servers() {
+        environment
+                .withProperty("eureka.client.availability-zones.us-east-1", "z, y,x")
+                .withProperty("eureka.client.service-url.y", "http://y/eureka/")
+                .withProperty("eureka.client.service-url.z", "http://z/eureka/")
+                .withProperty("eureka.client.service-url.w", "http://w/eureka/")
+                .withProperty("eureka.client.service-url.defaultZone", "http://default/eureka/");
+
+        assertThat(serversWithZones()).containsExactly("z in z", "y in y", "default in x");
+        assertThat(Connection.settings(properties()).build().zone()).isEqualTo("z");
+        assertThat(warnings()).singleElement().asString().startsWith("eureka.client.service-url.w has no effect");
+    }
+
+    @Test
+    void own_servers_have_zones() {
+        environment
+                .withProperty("spring.cloud.rollcall.zone", "b")
+                .withProperty("spring.cloud.rollcall.servers-by-zone.a", "http://a1/,http://both/")
+                .withProperty("spring.cloud.rollcall.servers-by-zone.b[0]", "http://both")
+                .withProperty("eureka.client.service-url.defaultZone", "http://old/eureka/");
+
+        assertThat(serversWithZones()).containsExactlyInAnyOrder("a1 in a", "both in b");
+    }
+
+    @Test
+    void environment_variables_apply_without_a_warning() {
+        environment
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource(
+                        "systemEnvironment",
+                        Map.of(
+                                "EUREKA_CLIENT_SERVICEURL_DEFAULTZONE", "http://a/eureka/",
+                                "EUREKA_INSTANCE_PREFER_IP_ADDRESS", "true")));
+
+        assertThat(properties().servers()).containsExactly("http://a/eureka/");
+        assertThat(properties().instance().preferIpAddress()).isTrue();
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void only_settings_that_ask_for_something_else_get_a_warning() {
+        environment
+                .withProperty("eureka.client.useDnsForFetchingServiceUrls", "false")
+                .withProperty("eureka.client.proxyPassword", "made-up")
+                .withProperty("eureka.client.registry-fetch-interval-seconds", "0")
+                .withProperty("eureka.instance.hostnam", "made-up");
+
+        assertThat(properties().refreshInterval()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(warnings())
+                .noneMatch(warning -> warning.contains("made-up"))
+                .extracting(warning -> warning.substring(0, warning.indexOf(' ')))
+                .containsExactly(
+                        "eureka.client.registry-fetch-interval-seconds",
+                        "eureka.client.proxy-password",
+                        "eureka.instance.hostnam");
+    }
+
+    @Test
+    void a_random_id_outlasts_a_refresh_and_an_invalid_refresh_changes_nothing() {
+        RandomValuePropertySource.addToEnvironment(environment);
+        environment
+                .withProperty("unique", "${random.uuid}")
+                .withProperty("spring.cloud.rollcall.instance.id", "${unique}");
+        CurrentSettings settings = new CurrentSettings(SettingsReader.of(environment));
+        RollcallProperties first = settings.get();
+        assertThat(first.instance().id()).hasSize(36);
+        assertThat(settings.reload()).isEqualTo(first);
+
+        environment.setProperty("eureka.instance.initial-status", "ASLEEP");
+        assertThat(catchThrowable(settings::reload)).hasMessageContainingAll("initial-status", "OUT_OF_SERVICE");
+        assertThat(settings.get()).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "spring.cloud.rollcall.servers=http://ann:hid^den@host/eureka/",
+                "spring.cloud.rollcall.servers=http://ann:123/hidden@host/eureka/",
+                "spring.cloud.rollcall.servers=http://ann:hid,den@host/eureka/",
+                "spring.cloud.rollcall.servers=http://ann:hid#den@host/eureka/",
+                "spring.cloud.rollcall.servers[1]=http://ann:hidden@host/eureka/",
+                "spring.cloud.rollcall.servers-by-zone=http://ann:hidden@host/eureka/",
+                "eureka.client.service-url=http://ann:hidden@host/eureka/",
+                "eureka.client.service-url.defaultZone=ann:hidden@host/eureka/"
+            })
+    void an_invalid_url_is_refused_without_its_secret(String setting) {
+        environment.setProperty(
+                setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+
+        Throwable failure = catchThrowable(this::properties);
+
+        // Spring prints the value of a BindException among the causes.
+        assertThat(failure).isInstanceOf(IllegalArgumentException.class);
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        assertThat(trace.toString().replaceAll("\\tat .*", "")).doesNotContain("hid", "den@", "BindException");
+    }
+
+    @Test
+    void events_and_logs_get_properties_without_secrets() {
+        environment.setProperty("spring.cloud.rollcall.servers-by-zone.a", "https://ann:made-up@host/eureka/");
+
+        RollcallProperties shown = properties().withoutSecrets();
+
+        assertThat(shown.servers()).containsExactly("https://host/eureka/");
+        assertThat(shown.serversByZone()).containsEntry("a", shown.servers());
+        assertThat(properties().toString()).doesNotContain("made-up");
     }
 
     @Test

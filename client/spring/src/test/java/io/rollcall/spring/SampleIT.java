@@ -20,7 +20,7 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Runs the sample on each version of Spring Boot and Java that the starter supports, at a plain node and at a secured
- * one. {@code -Dcell=4.2.0,25,secured} names one combination, and {@code -Dcell=25} all with Java 25.
+ * one. {@code -Dcell=4.2.1,25,secured} names one combination, and {@code -Dcell=25} all with Java 25.
  */
 class SampleIT {
     @TempDir
@@ -38,7 +38,7 @@ class SampleIT {
 
     static List<Cell> cells() {
         List<Cell> cells = new ArrayList<>();
-        for (String boot : List.of("3.5.16", "4.2.0")) {
+        for (String boot : List.of("3.5.16", "4.2.1")) {
             for (String java : List.of("17", "25")) {
                 for (String node : List.of("plain", "secured")) {
                     cells.add(new Cell(boot, java, node));
@@ -93,7 +93,7 @@ class SampleIT {
                                 applications,
                                 sample.server(),
                                 Files.createTempDirectory(folder, "node").resolve("secured"));
-                MeasuredRun run = new MeasuredRun(processes, Duration.ZERO)) {
+                MeasuredRun run = new MeasuredRun(processes, Duration.ZERO, /* withCounter= */ true)) {
             assertThat(run.outcomes()).allSatisfy(outcome -> {
                 System.out.println(cell + ": an instance " + outcome);
                 assertThat(outcome.failures()).isEmpty();

@@ -3,6 +3,8 @@ package io.rollcall.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.spring.eureka.EurekaSettings;
+import io.rollcall.spring.settings.SettingsReader;
 import io.rollcall.testkit.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,9 +67,11 @@ class SpringBootPageTest {
 
         assertThat(rows).hasSizeGreaterThan(10).allSatisfy(row -> {
             MockEnvironment environment = new MockEnvironment();
-            environment.setProperty(row.group(1).replace("*", "zone"), "1");
+            environment.setProperty(
+                    row.group(1).replace("*", "zone"), row.group(1).endsWith("enabled") ? "false" : "1");
             String expected = RollcallProperties.PREFIX + "." + row.group(2).replace(".*", "[zone]");
-            assertThat(new EurekaSettings(environment).translated()).containsOnlyKeys(expected);
+            assertThat(new EurekaSettings(SettingsReader.of(environment).lookup()).translated())
+                    .containsOnlyKeys(expected);
         });
     }
 

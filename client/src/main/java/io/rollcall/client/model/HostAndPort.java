@@ -6,7 +6,11 @@ public final class HostAndPort {
 
     /** Returns {@code host:port}. An IPv6 address gets brackets unless it has them: {@code [2001:db8::2]:8080}. */
     public static String join(String host, int port) {
-        boolean needsBrackets = host.indexOf(':') >= 0 && !host.startsWith("[");
-        return (needsBrackets ? "[" + host + "]" : host) + ":" + port;
+        return host(host) + ":" + port;
+    }
+
+    /** Returns the part of {@link #join} before the port. */
+    public static String host(String host) {
+        return host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
     }
 }

@@ -31,6 +31,9 @@ final class RollcallCustomizerFactory implements ContextCustomizerFactory {
             SharedNode node = SharedNode.running();
             TestPropertySourceUtils.addInlinedPropertiesToEnvironment(
                     context,
+                    // Settings for tests often turn the Netflix client off, and the starter would follow them.
+                    "spring.cloud.rollcall.enabled=true",
+                    "spring.cloud.rollcall.look-up=true",
                     "spring.cloud.rollcall.servers=" + node.url(),
                     // All instances of a test may leave at once.
                     "spring.cloud.rollcall.distrust=0s",

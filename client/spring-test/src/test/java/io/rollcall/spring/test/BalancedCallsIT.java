@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,6 +23,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.ClientHttpRequestFactory;
@@ -33,25 +37,45 @@ import org.springframework.web.reactive.function.client.WebClient;
 @SpringBootTest(
         classes = ExampleApplication.class,
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-        properties = {"spring.application.name=shop", "eureka.client.enabled=false"})
+        properties = {
+            "spring.application.name=shop",
+            // Settings for tests often have these, and the annotation overrides them.
+            "eureka.client.enabled=false",
+            "eureka.client.fetch-registry=false",
+            "spring.cloud.rollcall.enabled=false"
+        })
 @WithRollcall(register = true)
 class BalancedCallsIT {
+    private static final String BODY = "one tea";
     private static final ClientHttpRequestFactory JDK = new JdkClientHttpRequestFactory();
     private static final ClientHttpRequestFactory APACHE = new HttpComponentsClientHttpRequestFactory();
 
     @Autowired
+    @LoadBalanced
     private RestClient.Builder restClients;
 
     @Autowired
+    @LoadBalanced
     private WebClient.Builder webClients;
 
     @Autowired
     private DiscoveryClient discovery;
 
+    @Autowired
+    private LoadBalancerClient balancer;
+
+    @Autowired
+    private ExampleApplication.Orders feign;
+
+    @Value("${local.server.port}")
+    private int ownPort;
+
     enum Caller {
         JDK_CLIENT,
         APACHE_CLIENT,
-        WEB_CLIENT
+        WEB_CLIENT,
+        FEIGN,
+        SERVLET_GATEWAY
     }
 
     /** Returns the port of the instance that answered. */
@@ -68,6 +92,8 @@ class BalancedCallsIT {
                                 .retrieve()
                                 .bodyToMono(String.class)
                                 .block();
+                    case FEIGN -> method.equals(HttpMethod.GET) ? feign.get() : feign.post(BODY);
+                    case SERVLET_GATEWAY -> throughGateway(method);
                 };
         return Integer.parseInt(String.valueOf(answer));
     }
@@ -79,6 +105,17 @@ class BalancedCallsIT {
                 .build()
                 .method(method)
                 .uri("http://orders/")
+                .retrieve()
+                .body(String.class);
+    }
+
+    private String throughGateway(HttpMethod method) {
+        RestClient.RequestBodySpec request = RestClient.builder()
+                .requestFactory(JDK)
+                .build()
+                .method(method)
+                .uri("http://localhost:" + ownPort + "/gateway");
+        return (method.equals(HttpMethod.GET) ? request : request.body(BODY))
                 .retrieve()
                 .body(String.class);
     }
@@ -113,9 +150,10 @@ class BalancedCallsIT {
             killed.kill();
             assertThat(discovery.getInstances("orders")).hasSize(2);
             assertThat(callTwice(caller, HttpMethod.POST)).containsExactly(one.port());
-            assertThat(discovery.getInstances("orders"))
+            assertThat(List.of(balancer.choose("orders"), balancer.choose("orders")))
                     .extracting(ServiceInstance::getPort)
-                    .containsExactly(one.port());
+                    .containsOnly(one.port());
+            assertThat(discovery.getInstances("orders")).hasSize(2);
             assertThat(registry.toString()).contains("ORDERS orders-" + killed.port() + " UP");
         }
     }
@@ -131,6 +169,42 @@ class BalancedCallsIT {
             registry.register("orders", one.port());
             assertThat(callTwice(caller, HttpMethod.GET)).containsExactly(one.port());
             assertThat(failing.requests()).isGreaterThan(1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FEIGN", "SERVLET_GATEWAY"})
+    void a_repeated_request_has_its_body(Caller caller, TestRegistry registry) {
+        try (ExampleInstance one = ExampleInstance.answering()) {
+            registry.register("orders", one.port());
+            registry.register("orders", Ports.free());
+            for (int call = 0; call < 2; call++) {
+                call(caller, HttpMethod.POST);
+                assertThat(one.lastBody()).isEqualTo(BODY);
+            }
+        }
+    }
+
+    @Test
+    void calls_stay_in_the_zone_while_an_instance_there_accepts_them(TestRegistry registry) {
+        try (ExampleInstance near = ExampleInstance.answering();
+                ExampleInstance far = ExampleInstance.answering()) {
+            registry.register(near.inZone("stock", "a"));
+            registry.register(far.inZone("stock", "b"));
+            try (ConfigurableApplicationContext caller = ExampleApplication.startOrders(
+                    registry.url(),
+                    arguments -> {},
+                    "spring.cloud.rollcall.instance.register=false",
+                    "spring.cloud.rollcall.zone=a")) {
+                RestClient http = caller.getBean("restClients", RestClient.Builder.class)
+                        .requestFactory(JDK)
+                        .build();
+                Supplier<String> call =
+                        () -> http.post().uri("http://stock/").retrieve().body(String.class);
+                assertThat(Stream.generate(call).limit(2)).containsOnly("" + near.port());
+                near.kill();
+                assertThat(Stream.generate(call).limit(2)).containsOnly("" + far.port());
+            }
         }
     }
 

@@ -5,18 +5,32 @@ import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.gateway.server.mvc.filter.LoadBalancerFilterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.GatewayRouterFunctions;
+import org.springframework.cloud.gateway.server.mvc.handler.HandlerFunctions;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+import org.springframework.cloud.openfeign.FeignClient;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.Environment;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.servlet.function.RequestPredicates;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.ServerResponse;
 
 /** An application that has only the dependency on the starter. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
+@EnableFeignClients(clients = ExampleApplication.Orders.class)
 @RestController
 class ExampleApplication {
     private final Environment environment;
@@ -46,6 +60,13 @@ class ExampleApplication {
                 .run();
     }
 
+    /** For the gateway and the Netflix client, which would otherwise take the balanced one. */
+    @Bean
+    @Primary
+    RestClient.Builder directRestClients() {
+        return RestClient.builder().requestFactory(new JdkClientHttpRequestFactory());
+    }
+
     @Bean
     @LoadBalanced
     RestClient.Builder restClients() {
@@ -56,6 +77,24 @@ class ExampleApplication {
     @LoadBalanced
     WebClient.Builder webClients() {
         return WebClient.builder();
+    }
+
+    @FeignClient("orders")
+    interface Orders {
+        @GetMapping("/")
+        String get();
+
+        @PostMapping("/")
+        String post(@RequestBody String body);
+    }
+
+    /** The servlet gateway passes on requests for /gateway. */
+    @Bean
+    RouterFunction<ServerResponse> gateway() {
+        return GatewayRouterFunctions.route("orders")
+                .route(RequestPredicates.path("/gateway"), HandlerFunctions.http())
+                .filter(LoadBalancerFilterFunctions.lb("orders"))
+                .build();
     }
 
     /** Answers each method, like {@link ExampleInstance}. */

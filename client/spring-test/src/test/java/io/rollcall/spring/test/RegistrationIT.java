@@ -4,6 +4,7 @@ import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.STARTING;
 import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
@@ -13,6 +14,7 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -180,6 +182,46 @@ class RegistrationIT {
             assertThat(refused.get()).isEqualTo(ownDrain);
         }
         removeOrders(killed.id());
+    }
+
+    @Test
+    void a_refresh_changes_the_servers_and_the_id(CapturedOutput log) {
+        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
+                "http://127.0.0.1:" + Ports.free() + "/eureka/",
+                arguments -> {},
+                "spring.cloud.rollcall.start-timeout=0s")) {
+            TestPropertyValues.of("spring.cloud.rollcall.servers=" + registry.url(), "spring.cloud.rollcall.order=1")
+                    .applyTo(orders);
+            refreshMetadata(orders, "moved", "yes");
+            awaitOrders(UP);
+            assertThat(log).contains("spring.cloud.rollcall.order has changed; restart");
+
+            TestPropertyValues.of("spring.cloud.rollcall.instance.id=renamed").applyTo(orders);
+            refreshMetadata(orders, "renamed", "yes");
+            assertThat(registry.await("orders", instances -> instances.size() == 1))
+                    .extracting(Instance::id, Instance::status)
+                    .containsExactly(tuple("renamed", UP));
+        }
+        awaitOrders();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void beside_the_netflix_client_one_of_both_finds_the_config_server(boolean netflixEnabled) {
+        try (ExampleInstance config = ExampleInstance.configServer(Map.of("greeting", "hello"))) {
+            registry.register("configserver", config.port());
+            try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
+                    registry.url(),
+                    arguments -> {},
+                    "spring.main.web-application-type=none",
+                    "spring.config.import=configserver:",
+                    "spring.cloud.config.discovery.enabled=true",
+                    "eureka.client.enabled=" + netflixEnabled,
+                    "eureka.client.register-with-eureka=false",
+                    "eureka.client.service-url.defaultZone=" + registry.url())) {
+                assertThat(orders.getEnvironment().getProperty("greeting")).isEqualTo("hello");
+            }
+        }
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,10 @@ class FailedCallTest {
     @Test
     void every_method_is_repeated_if_no_connection_was_made() {
         for (IOException failure : List.of(
-                new ConnectException("refused"), new UnknownHostException("h"), new HttpConnectTimeoutException("t"))) {
+                new ConnectException("refused"),
+                new UnknownHostException("h"),
+                new HttpConnectTimeoutException("t"),
+                new SocketTimeoutException("Connect timed out"))) {
             assertThat(FailedCall.isUnconnected(failure)).isTrue();
             assertThat(FailedCall.mayBeRepeated(HttpMethod.POST, new ResourceAccessException("I/O error", failure)))
                     .isTrue();

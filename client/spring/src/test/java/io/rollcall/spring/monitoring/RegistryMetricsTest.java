@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,10 @@
-package io.rollcall.spring;
+package io.rollcall.spring.balancing;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
@@ -22,6 +23,24 @@ final class FailedCall {
 
     private FailedCall() {}
 
+    /** A call for which the balancer chooses an instance each time. */
+    interface Balanced<T> {
+        T call() throws IOException;
+    }
+
+    /** Calls again while {@link #mayBeRepeated} allows it, and throws the last failure. */
+    static <T> T repeating(@Nullable HttpMethod method, Balanced<T> balanced) throws IOException {
+        for (int call = 1; ; call++) {
+            try {
+                return balanced.call();
+            } catch (IOException failure) {
+                if (call == MOST_CALLS || !mayBeRepeated(method, failure)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
     /** Whether no connection was made, so that the instance has received nothing. */
     static boolean isUnconnected(Throwable failure) {
         return causes(failure)
@@ -29,6 +48,9 @@ final class FailedCall {
                         || cause instanceof NoRouteToHostException
                         || cause instanceof UnknownHostException
                         || cause instanceof HttpConnectTimeoutException
+                        // A socket, which Feign uses by default, has one class for all timeouts.
+                        || (cause instanceof SocketTimeoutException
+                                && "connect timed out".equalsIgnoreCase(cause.getMessage()))
                         // Apache's client has a class of its own, which need not be on the class path.
                         || cause.getClass().getSimpleName().equals("ConnectTimeoutException"));
     }

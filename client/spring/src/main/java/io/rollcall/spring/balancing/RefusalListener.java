@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.balancing;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
@@ -24,10 +24,9 @@ final class RefusalListener implements LoadBalancerLifecycle<Object, Object, Ser
     @Override
     public void onComplete(CompletionContext<Object, ServiceInstance, Object> context) {
         @Nullable Throwable failure = context.getThrowable();
-        if (failure != null
-                && FailedCall.isUnconnected(failure)
-                && context.getLoadBalancerResponse().getServer() instanceof RollcallServiceInstance called) {
-            refused.add(called.instance());
+        Response<ServiceInstance> choice = context.getLoadBalancerResponse();
+        if (failure != null && choice != null && choice.hasServer() && FailedCall.isUnconnected(failure)) {
+            refused.add(choice.getServer());
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.balancing;
 
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;

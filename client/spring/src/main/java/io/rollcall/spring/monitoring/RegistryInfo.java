@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.monitoring;
 
 import io.rollcall.client.Freshness;
 import io.rollcall.client.RegistryClient;
@@ -7,10 +7,10 @@ import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
 
 /** Source, age and size of the instance list of this application, in {@code /actuator/info}. */
-final class RegistryInfo implements InfoContributor {
+public final class RegistryInfo implements InfoContributor {
     private final RegistryClient client;
 
-    RegistryInfo(RegistryClient client) {
+    public RegistryInfo(RegistryClient client) {
         this.client = client;
     }
 

@@ -1,4 +1,4 @@
-package io.rollcall.spring;
+package io.rollcall.spring.monitoring;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -10,10 +10,10 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics of the registry's client, whose names begin with {@code rollcall.client}. */
-final class RegistryMetrics implements MeterBinder {
+public final class RegistryMetrics implements MeterBinder {
     private final RegistryClient client;
 
-    RegistryMetrics(RegistryClient client) {
+    public RegistryMetrics(RegistryClient client) {
         this.client = client;
     }
 

@@ -1,0 +1,56 @@
+package io.rollcall.spring.balancing;
+
+import java.net.URI;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/**
+ * The last step of the servlet gateway, which asks another instance if one is gone. The filters of the route run only
+ * once. The gateway keeps no copy of a body, so a request is not repeated once a part of its body has been read.
+ */
+final class RepeatingProxyExchange implements ProxyExchange {
+    private final ProxyExchange single;
+    private final LoadBalancerClient balancer;
+
+    RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer) {
+        this.single = single;
+        this.balancer = balancer;
+    }
+
+    @Override
+    public ServerResponse exchange(Request request) {
+        // Removed, because a fallback may forward the request to a route without a balancer.
+        if (!(request.getServerRequest().attributes().remove(GatewayChoices.ATTRIBUTE)
+                        instanceof GatewayChoices.Choice choice)
+                || request.getUri().getPort() != choice.instance().getPort()) {
+            return single.exchange(request);
+        }
+        WatchedBody body = new WatchedBody(request.getServerRequest());
+        ServiceInstance instance = choice.instance();
+        URI uri = request.getUri();
+        for (int call = 1; ; call++) {
+            RequestBuilder attempt = single.request(body.request())
+                    .method(request.getMethod())
+                    .headers(request.getHeaders())
+                    .uri(uri);
+            request.getResponseConsumers().forEach(attempt::responseConsumer);
+            try {
+                return single.exchange(attempt.build());
+            } catch (RuntimeException failure) {
+                if (FailedCall.isUnconnected(failure)) {
+                    choice.refused().add(instance);
+                }
+                boolean again = call < FailedCall.MOST_CALLS
+                        && body.isUnread()
+                        && FailedCall.mayBeRepeated(request.getMethod(), failure);
+                instance = again ? balancer.choose(choice.service(), choice.request()) : null;
+                if (instance == null) {
+                    throw failure;
+                }
+                uri = balancer.reconstructURI(instance, uri);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.rollcall.spring.balancing;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
+import reactor.core.publisher.Flux;
+
+/**
+ * Beans in the context that Spring's load balancer creates for each service. Its discovery clients hide those of the
+ * application, and leave out refused instances. The filter therefore runs before every other, such as that for zones,
+ * while the application's own clients still list all instances.
+ */
+@Configuration(proxyBeanMethods = false)
+class ServiceBalancing {
+    @Bean
+    RefusedInstances rollcallRefusedInstances() {
+        return new RefusedInstances(System::nanoTime);
+    }
+
+    @Bean
+    RefusalListener rollcallRefusalListener(RefusedInstances refused) {
+        return new RefusalListener(refused);
+    }
+
+    @Bean
+    @ConditionalOnClass(name = Balancing.SERVLET_GATEWAY)
+    GatewayChoices rollcallGatewayChoices(Environment environment, RefusedInstances refused) {
+        return new GatewayChoices(LoadBalancerClientFactory.getName(environment), refused);
+    }
+
+    @Bean
+    @Primary
+    @ConditionalOnBean(DiscoveryClient.class)
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    DiscoveryClient rollcallReachableInstances(ApplicationContext context, RefusedInstances refused) {
+        return new Blocking(ofApplication(context, DiscoveryClient.class), refused);
+    }
+
+    @Bean
+    @Primary
+    @ConditionalOnBean(ReactiveDiscoveryClient.class)
+    @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+    ReactiveDiscoveryClient rollcallReactiveReachableInstances(ApplicationContext context, RefusedInstances refused) {
+        return new Reactive(ofApplication(context, ReactiveDiscoveryClient.class), refused);
+    }
+
+    private static <T> Supplier<T> ofApplication(ApplicationContext context, Class<T> type) {
+        return SingletonSupplier.of(
+                () -> Objects.requireNonNull(context.getParent()).getBean(type));
+    }
+
+    private record Blocking(Supplier<DiscoveryClient> all, RefusedInstances refused) implements DiscoveryClient {
+        @Override
+        public String description() {
+            return all.get().description();
+        }
+
+        @Override
+        public List<ServiceInstance> getInstances(String serviceId) {
+            return refused.without(all.get().getInstances(serviceId));
+        }
+
+        @Override
+        public List<String> getServices() {
+            return all.get().getServices();
+        }
+    }
+
+    private record Reactive(Supplier<ReactiveDiscoveryClient> all, RefusedInstances refused)
+            implements ReactiveDiscoveryClient {
+        @Override
+        public String description() {
+            return all.get().description();
+        }
+
+        @Override
+        public Flux<ServiceInstance> getInstances(String serviceId) {
+            return all.get().getInstances(serviceId).collectList().flatMapIterable(refused::without);
+        }
+
+        @Override
+        public Flux<String> getServices() {
+            return all.get().getServices();
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.rollcall.spring.config;
+
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.RegistryUnavailableException;
+import io.rollcall.client.model.Instance;
+import io.rollcall.spring.RollcallServiceInstance;
+import io.rollcall.spring.settings.BootVersion;
+import io.rollcall.spring.settings.Connection;
+import io.rollcall.spring.settings.SettingsReader;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Finds the config servers in the registry. During the start, each search reads the registry once. Afterwards Spring
+ * searches after each change of the registry, so the application's own client answers. Thread-safe.
+ */
+final class ConfigServers implements ConfigServerInstanceProvider.Function, ApplicationListener<ContextRefreshedEvent> {
+    /** The client's own timeouts end a search earlier, unless it has many silent servers. */
+    private static final Duration LONGEST_SEARCH = Duration.ofMinutes(2);
+
+    private final SettingsReader settings;
+    private volatile @Nullable RegistryClient ofApplication;
+    /** Stays in use while the application knows none: the config server may have named another registry. */
+    private volatile List<ServiceInstance> last = List.of();
+
+    ConfigServers(SettingsReader settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        event.getApplicationContext().getBeanProvider(RegistryClient.class).ifUnique(client -> ofApplication = client);
+    }
+
+    /** @throws IllegalStateException if no registry answers during the start */
+    @Override
+    public List<ServiceInstance> apply(String service) {
+        RegistryClient client = ofApplication;
+        List<Instance> found = client == null ? search(service) : instances(client, service);
+        if (!found.isEmpty()) {
+            last = found.stream()
+                    .<ServiceInstance>map(RollcallServiceInstance::new)
+                    .toList();
+        }
+        return last;
+    }
+
+    private List<Instance> search(String service) {
+        if (!settings.isEnabled()) {
+            return List.of();
+        }
+        BootVersion.requireSupported();
+        ClientSettings once =
+                Connection.settings(settings.read()).withoutWatch().build();
+        try (RegistryClient client = RegistryClient.start(once)) {
+            client.refresh(LONGEST_SEARCH);
+            return instances(client, service);
+        } catch (RegistryUnavailableException silent) {
+            throw new IllegalStateException(
+                    "no Rollcall registry answered the search for the config server " + service + "; check "
+                            + SettingsReader.PREFIX + ".servers: " + once.servers(),
+                    silent);
+        }
+    }
+
+    private static List<Instance> instances(RegistryClient client, String service) {
+        List<Instance> byAddress = client.vip(service);
+        return byAddress.isEmpty() ? client.application(service) : byAddress;
+    }
+}

@@ -1,0 +1,59 @@
+package io.rollcall.spring.settings;
+
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.spring.RollcallProperties;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The settings of the registry's client. No exception contains a URL, because that may contain a secret. */
+public final class Connection {
+    private Connection() {}
+
+    /** Returns all settings but {@code look-up}, because the search for the config server needs look-ups anyway. */
+    public static ClientSettings.Builder settings(RollcallProperties properties) {
+        String ownZone = Zone.ofServers(properties);
+        ClientSettings.Builder settings = ClientSettings.builder()
+                .zone(ownZone)
+                .refreshInterval(properties.refreshInterval())
+                .distrust(properties.distrust())
+                .connectTimeout(properties.connectTimeout())
+                .requestTimeout(properties.requestTimeout())
+                // The registration has left before the client is closed, unless no server answers.
+                .closeTimeout(Duration.ofSeconds(1));
+        Map<URI, String> zones = new HashMap<>();
+        properties.serversByZone().forEach((zone, urls) -> given(urls)
+                .forEach(url -> zones.merge(base(url), zone, (first, later) -> later.equals(ownZone) ? later : first)));
+        Set<URI> added = new HashSet<>();
+        for (String url : given(properties.servers())) {
+            URI base = base(url);
+            if (added.add(base)) {
+                settings.serverOfZone(zones.getOrDefault(base, ownZone), url);
+            }
+        }
+        if (properties.trustedFile() != null) {
+            settings.trust(properties.trustedFile());
+        }
+        return properties.onlyUp() ? settings : settings.everyStatus();
+    }
+
+    private static List<String> given(List<String> urls) {
+        return urls.stream().filter(url -> !url.isBlank()).toList();
+    }
+
+    private static URI base(String url) {
+        try {
+            return ServerAddress.parse(url, "").base();
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(
+                    SettingsReader.PREFIX + ".servers or eureka.client.service-url: " + invalid.getMessage()
+                            + ". Write odd characters of a secret as %xx",
+                    invalid);
+        }
+    }
+}

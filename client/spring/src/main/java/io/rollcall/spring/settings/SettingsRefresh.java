@@ -1,0 +1,62 @@
+package io.rollcall.spring.settings;
+
+import io.rollcall.client.RegistryClient;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.spring.RollcallProperties;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+
+/** Reads the properties again after a refresh, and gives new servers to the client. The registration follows later. */
+public final class SettingsRefresh {
+    private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
+
+    private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.of(
+            "enabled", RollcallProperties::enabled,
+            "trusted-file", RollcallProperties::trustedFile,
+            "zone", Zone::ofCalls,
+            "order", RollcallProperties::order,
+            "look-up", RollcallProperties::lookUp,
+            "only-up", RollcallProperties::onlyUp,
+            "refresh-interval", RollcallProperties::refreshInterval,
+            "connect-timeout", RollcallProperties::connectTimeout,
+            "request-timeout", RollcallProperties::requestTimeout,
+            "distrust", RollcallProperties::distrust);
+
+    private final CurrentSettings settings;
+    private final RegistryClient client;
+    private final RollcallProperties atStart;
+    private List<ServerAddress> servers;
+
+    /** @param atStart the properties with which the client was started */
+    public SettingsRefresh(CurrentSettings settings, RegistryClient client, RollcallProperties atStart) {
+        this.settings = settings;
+        this.client = client;
+        this.atStart = atStart;
+        this.servers = Connection.settings(atStart).build().servers();
+    }
+
+    @EventListener
+    @Order(0)
+    synchronized void refreshed(RefreshScopeRefreshedEvent event) {
+        RollcallProperties now = settings.reload();
+        List<ServerAddress> wanted = Connection.settings(now).build().servers();
+        if (!wanted.equals(servers)) {
+            servers = wanted;
+            client.changeServers(wanted);
+            log.info("the registry's servers are now {}", wanted);
+        }
+        FIXED_AT_START.forEach((name, value) -> {
+            if (!Objects.equals(value.apply(atStart), value.apply(now))) {
+                log.warn("{}.{} has changed; restart the application to apply it", SettingsReader.PREFIX, name);
+            }
+        });
+    }
+}
