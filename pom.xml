@@ -414,7 +414,7 @@
   </build>
 
   <profiles>
-    <!-- The release archive, and jars with sources and javadoc: see docs/install.md and docs/release.md. -->
+    <!-- The release archive, and jars with sources and javadoc: see docs/install.md and CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
       <modules>
@@ -464,7 +464,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- With `release` and `deploy`: writes the published modules as Maven Central wants them. See docs/release.md. -->
+    <!-- With `release` and `deploy`: writes the published modules as Maven Central wants them. See CONTRIBUTING.md. -->
     <profile>
       <id>sign</id>
       <distributionManagement>

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The commands of a page of the documentation: its named code blocks, in the order of the page. */
 final class Guide {
@@ -25,7 +27,23 @@ final class Guide {
      * @param machines the machine of each line
      * @param lines commands, with lines that end in a backslash joined
      */
-    record Block(String name, List<String> machines, List<String> lines) {}
+    record Block(String name, List<String> machines, List<String> lines) {
+        /** Returns this block for other machines. All names are replaced at once, so two of them can be swapped. */
+        Block withNames(Map<String, String> replacements) {
+            Pattern names = Pattern.compile(
+                    replacements.keySet().stream().map(Pattern::quote).collect(Collectors.joining("|")));
+            UnaryOperator<String> replace =
+                    text -> names.matcher(text).replaceAll(found -> replacements.get(found.group()));
+            Block other = new Block(
+                    name,
+                    machines.stream().map(replace).toList(),
+                    lines.stream().map(replace).toList());
+            if (lines.stream().noneMatch(names.asPredicate()) && machines.equals(other.machines)) {
+                throw new IllegalStateException("Block " + name + " has none of " + replacements.keySet());
+            }
+            return other;
+        }
+    }
 
     /** @param page the Markdown file, relative to the module */
     Guide(Path page) {

@@ -7,6 +7,7 @@ import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.MethodOrderer;
@@ -64,6 +65,44 @@ class MigrationGuideIT {
             for (String name : names) {
                 machines.carryOut(GUIDE.block(name));
             }
+        }
+
+        /** Runs a block that the guide prints for the first node or server at the second one. */
+        void carryOutAtSecond(String name) {
+            Guide.Block block = GUIDE.block(name);
+            String kind = block.machines().get(0).replace("-1", "-");
+            machines.carryOut(block.withNames(Map.of(kind + 1, kind + 2, kind + 2, kind + 1)));
+        }
+
+        /** Runs a block at both nodes or servers, with a check between the two restarts. */
+        void roll(String name, String kind) {
+            carryOut(name);
+            check(kind + "-1", kind + "-2");
+            carryOutAtSecond(name);
+        }
+
+        /** Runs the guide's check on two registries. */
+        void check(String first, String second) {
+            machines.carryOut(
+                    GUIDE.block("check").withNames(Map.of(url("old-1"), url(first), url("new-1"), url(second))));
+        }
+
+        private static String url(String machine) {
+            return "http://" + machine + (machine.startsWith("old") ? ":8761/eureka/" : ":8761");
+        }
+
+        void checkAll() {
+            check("old-1", "old-2");
+            check("old-1", "new-1");
+            check("old-2", "new-2");
+            check("new-1", "new-2");
+        }
+
+        void moveClients() {
+            carryOut("clients-moved");
+            check("new-1", "new-2");
+            check("new-1", "old-1");
+            check("new-2", "old-2");
         }
 
         void awaitFleet(String machine) {
@@ -140,54 +179,72 @@ class MigrationGuideIT {
     @Order(2)
     void each_step_can_be_reversed_and_repeated_and_finally_the_whole_migration_reversed() {
         try (Migration migration = new Migration(List.of("old-1", "old-2"))) {
-            migration.carryOut("look", "rehearse", "secret");
+            migration.check("old-1", "old-2");
+            migration.carryOut("rehearse", "secret");
             assertThat(migration.machines.lastOutput()).contains("A dry run: nothing was changed.");
 
-            migration.carryOut("first-node", "second-node", "nodes-back");
-            migration.carryOut("first-node", "second-node");
+            migration.carryOut("node");
+            migration.carryOutAtSecond("node");
+            migration.carryOut("nodes-stopped");
+            migration.carryOut("node");
+            migration.carryOutAtSecond("node");
 
-            migration.carryOut("old-1-told", "old-1-checked", "old-2-told");
-            migration.carryOut("old-1-told-back", "old-1-told-back-checked", "old-2-told-back");
-            migration.carryOut("old-1-told", "old-1-checked", "old-2-told");
+            migration.roll("server-with-nodes", "old");
+            migration.roll("server-without-nodes", "old");
+            migration.roll("server-with-nodes", "old");
 
-            migration.carryOut("all-equal");
+            migration.checkAll();
             migration.awaitNothingHeld("new-1");
             migration.awaitNothingHeld("new-2");
             migration.watch("new-1");
             migration.watch("new-2");
             migration.override("old-1", 7);
             migration.override("new-2", 8);
-            migration.carryOut("all-equal");
+            migration.checkAll();
             migration.assertOverridden("new-1", 7);
             migration.assertOverridden("old-2", 8);
 
-            migration.carryOut("clients-moved", "clients-moved-checked", "clients-back", "all-equal");
-            migration.carryOut("clients-moved", "clients-moved-checked");
+            migration.moveClients();
+            migration.carryOut("clients-back");
+            migration.checkAll();
+            migration.moveClients();
 
-            migration.carryOut("old-1-stopped", "old-1-stopped-checked");
-            migration.carryOut("old-1-stopped-back", "old-1-stopped-back-checked");
-            migration.carryOut("old-1-stopped", "old-1-stopped-checked");
+            migration.carryOut("server-stopped");
+            migration.check("new-1", "old-2");
+            migration.carryOut("server-with-nodes");
+            migration.check("new-1", "old-1");
+            migration.carryOut("server-stopped");
+            migration.check("new-1", "old-2");
 
-            migration.carryOut("old-2-stopped", "old-2-stopped-checked");
-            migration.carryOut("old-2-stopped-back", "old-2-stopped-back-checked");
-            migration.carryOut("old-2-stopped", "old-2-stopped-checked");
+            migration.carryOutAtSecond("server-stopped");
+            migration.check("new-1", "new-2");
+            migration.carryOutAtSecond("server-with-nodes");
+            migration.check("new-1", "old-2");
+            migration.carryOutAtSecond("server-stopped");
+            migration.check("new-1", "new-2");
 
-            migration.carryOut("first-node-alone", "first-node-alone-checked");
-            migration.carryOut("second-node-alone", "second-node-alone-checked", "clients-final");
+            migration.roll("node-alone", "new");
+            migration.check("new-1", "new-2");
+            migration.carryOut("clients-final");
             migration.awaitFleet("new-1");
             migration.awaitNothingHeld("new-1");
             migration.awaitNothingHeld("new-2");
             migration.assertOverridden("new-2", 7);
             migration.assertNobodyLost();
 
-            migration.carryOut("return-first-node", "return-first-node-checked", "return-second-node");
-            migration.carryOut("return-old-1", "return-old-2", "return-checked", "return-clients");
+            migration.roll("node", "new");
+            migration.carryOut("server-with-nodes");
+            migration.carryOutAtSecond("server-with-nodes");
+            migration.check("new-1", "old-1");
+            migration.check("new-2", "old-2");
+            migration.carryOut("clients-back");
             migration.awaitFleet("new-1");
             migration.awaitFleet("old-2");
             migration.assertNobodyLost();
             migration.forget("new-1");
             migration.forget("new-2");
-            migration.carryOut("return-nodes-stopped", "return-done");
+            migration.carryOut("nodes-stopped");
+            migration.check("old-1", "old-2");
             migration.awaitFleet("old-1");
             migration.awaitFleet("old-2");
             migration.assertOverridden("old-1", 7);

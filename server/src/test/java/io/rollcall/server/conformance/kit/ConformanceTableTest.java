@@ -3,16 +3,15 @@ package io.rollcall.server.conformance.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
 
-/** Checks that the published table of results contains every test of the kit. The page describes how to update it. */
+/** Checks that the docs list exactly the tests of the kit that Eureka fails. */
 class ConformanceTableTest {
-    private static final Path PAGE = Path.of("..", "docs", "conformance.md");
+    private static final Path PAGE = Path.of("..", "docs", "testing.md");
     private static final List<Class<?>> KIT = List.of(
             ReceivedBatchesTest.class,
             ReplicatedRequestsTest.class,
@@ -21,24 +20,19 @@ class ConformanceTableTest {
             ItemAnswersTest.class);
 
     @Test
-    void every_test_of_the_kit_has_its_row() throws IOException {
-        String page = Files.readString(PAGE);
+    void the_table_has_a_row_for_each_test_that_eureka_fails_and_no_other() throws IOException {
+        List<String> expected = KIT.stream()
+                .flatMap(section -> Stream.of(section.getDeclaredMethods()))
+                .filter(test -> test.isAnnotationPresent(EurekaDiffers.class))
+                .map(test -> "| " + KitTable.situation(test) + " | "
+                        + test.getAnnotation(EurekaDiffers.class).value() + " |")
+                .toList();
 
-        for (Class<?> section : KIT) {
-            for (Method method : section.getDeclaredMethods()) {
-                if (method.isAnnotationPresent(Test.class) || method.isAnnotationPresent(ParameterizedTest.class)) {
-                    assertThat(page).contains("| " + KitTable.situation(method));
-                }
-            }
-        }
-    }
+        Stream<String> rows = Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.equals("| situation | Eureka instead |"))
+                .skip(2)
+                .takeWhile(line -> !line.isEmpty());
 
-    @Test
-    void no_row_says_that_ours_fails() throws IOException {
-        for (String row : Files.readAllLines(PAGE)) {
-            if (row.startsWith("| ") && !row.startsWith("| Situation")) {
-                assertThat(row.split(" \\| ", -1)[1]).as(row).isEqualTo(KitTable.PASSED);
-            }
-        }
+        assertThat(rows).isNotEmpty().containsExactlyInAnyOrderElementsOf(expected);
     }
 }

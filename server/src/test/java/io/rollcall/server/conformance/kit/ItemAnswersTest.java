@@ -93,7 +93,7 @@ class ItemAnswersTest extends KitFixture {
     }
 
     @Test
-    @EurekaDiffers("takes it: of two that are equally new the one that comes last wins, on each side another")
+    @EurekaDiffers("takes the peer's copy, so two servers can swap their copies")
     void at_409_with_an_equally_new_instance_ours_stays() {
         registeredOnBothSides(shop);
 

@@ -260,8 +260,7 @@ class ReceivedBatchesTest extends KitFixture {
     }
 
     @Test
-    @EurekaDiffers("loses its place in the document and answers one result too many, so that an old sender ignores"
-            + " the results of the whole batch")
+    @EurekaDiffers("answers one result too many, so that the sender ignores all results of the batch")
     void an_unknown_object_in_an_instance_is_passed_over() {
         Sample other = Sample.up();
         Item item = Item.register(shop)

@@ -177,7 +177,7 @@ class SentBatchesTest extends KitFixture {
     }
 
     @Test
-    @EurekaDiffers("one entry for each action: the older ones follow the newest registration")
+    @EurekaDiffers("sends one entry for each action, the older ones after the newest registration")
     void a_batch_has_one_entry_for_an_instance() {
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(shop);
