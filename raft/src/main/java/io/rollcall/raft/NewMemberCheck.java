@@ -80,9 +80,9 @@ record NewMemberCheck(Engine engine, Member member) {
                 + ". One node must not count twice: check the name and the address";
     }
 
+    /** An HTTP answer cuts a reason after 300 characters. */
     private String ownLog(String evidence) {
-        return member.id() + " has a log of its own (" + evidence + "), and two logs cannot be merged. Save its entries"
-                + " with 'rollcall snapshot save --stale FILE --at <its URL>', restart it without its folder below"
-                + " data-dir, and add it again. 'rollcall snapshot restore FILE' then brings its entries into this group";
+        return member.id() + " has a log of its own (" + evidence + "). Run 'rollcall snapshot save --stale FILE' there,"
+                + " restart it without its folder in data-dir, add it again, and restore the file";
     }
 }
