@@ -82,7 +82,8 @@ record NewMemberCheck(Engine engine, Member member) {
 
     /** An HTTP answer cuts a reason after 300 characters. */
     private String ownLog(String evidence) {
-        return member.id() + " has a log of its own (" + evidence + "). Run 'rollcall snapshot save --stale FILE' there,"
+        return member.id() + " has a log of its own (" + evidence
+                + "). Run 'rollcall snapshot save --stale FILE' there,"
                 + " restart it without its folder in data-dir, add it again, and restore the file";
     }
 }
