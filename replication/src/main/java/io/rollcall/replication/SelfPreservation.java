@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 
 /**
  * Removes instances whose client or home is gone, unless too many would go at once: then the network has probably
- * failed. At their home, {@link Evictor} decides by their leases, and
- * {@link HeldInstances} ends the holds that are not needed. Instances of other homes become orphans if they were
- * hidden for {@link ReplicaSettings#orphanTtl}, because their home fell silent and no other node took them over; every
- * node that holds them removes them. Guarded by the {@link Replica}'s lock, except where stated.
+ * failed. At their home, {@link Evictor} decides by their leases, and {@link HeldInstances} evicts the held ones that
+ * were replaced. Instances of other homes become orphans if they were hidden for {@link ReplicaSettings#orphanTtl},
+ * because their home fell silent and no other node took them over; every node that holds them removes them. Guarded by
+ * the {@link Replica}'s lock, except where stated.
  */
 final class SelfPreservation {
     private static final Duration WINDOW = Duration.ofSeconds(60);
