@@ -102,7 +102,7 @@ class PersistentUpgradeIT {
 
     private void lead(int i) {
         Eventually.until("n" + i + " leads", () -> {
-            String leader = sites.get(0).read("/api/v1/raft").path("leader").asText();
+            String leader = sites.get(0).read("/api/v1/raft").path("leader").asText("");
             if (leader.startsWith("n") && !leader.equals("n" + i)) {
                 int at = Integer.parseInt(leader.substring(1));
                 sites.get(at).status("POST", "/api/v1/raft/leader?name=n" + i, "");
