@@ -112,6 +112,10 @@ final class JerseyResponse implements ContainerResponseWriter {
             sender.send(request, response, instead);
             return OutputStream.nullOutputStream();
         }
+        if (!connection.isOpen()) {
+            // Jersey would log the failed write with a stack trace.
+            return OutputStream.nullOutputStream();
+        }
         // The answer is small. With a limit on the queue, Grizzly would block this thread on a slow client.
         connection.setMaxAsyncWriteQueueSize(Integer.MAX_VALUE);
         var status = answer.getStatusInfo();

@@ -249,6 +249,7 @@ final class StrictCodec extends HttpServerFilter {
             ConnectionMemory memory = ConnectionMemory.of(context.getConnection());
             memory.endRequest();
             if (memory.isAnonymous()
+                    && context.getConnection().isOpen()
                     && provesLogin.test(HttpContext.get(context).getRequest())) {
                 memory.loggedIn();
             }

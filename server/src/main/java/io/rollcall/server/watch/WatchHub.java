@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -38,6 +39,11 @@ public final class WatchHub {
 
     private static final Duration REPLICATION_RETRY = Duration.ofMillis(40);
     private static final int MAX_JOINING = 100;
+
+    /** How many rendered instances, of which size, the groups share within a round. */
+    private static final int MAX_KEPT_INSTANCES = 1_000;
+
+    private static final int MAX_KEPT_BYTES = 8_192;
 
     private final WatchSource source;
     private final Function<LiveInstance, byte[]> json;
@@ -196,8 +202,7 @@ public final class WatchHub {
 
     private void sendChanges(Round before, Round now) {
         renderedInRound = new IdentityHashMap<>();
-        WatchJson once = new WatchJson(
-                shown -> renderedInRound == null ? json.apply(shown) : renderedInRound.computeIfAbsent(shown, json));
+        WatchJson once = new WatchJson(this::renderOnce);
         for (WatcherGroup group : watchers.groups()) {
             watchers.runOrDisconnect(group.watchers, () -> {
                 Frames<?> frames = group.changes(before, now, once).orElse(null);
@@ -216,6 +221,13 @@ public final class WatchHub {
             });
         }
         renderedInRound = null;
+    }
+
+    private byte[] renderOnce(LiveInstance shown) {
+        boolean isKept = renderedInRound != null
+                && (renderedInRound.size() < MAX_KEPT_INSTANCES || renderedInRound.containsKey(shown))
+                && shown.encoded().members().length <= MAX_KEPT_BYTES;
+        return isKept ? Objects.requireNonNull(renderedInRound).computeIfAbsent(shown, json) : json.apply(shown);
     }
 
     private void join(Watcher watcher) {

@@ -15,6 +15,7 @@ final class ScriptedConnection implements WatcherConnection {
     /** Number of calls of {@link #isDrained}. */
     int drainedCalls;
 
+    boolean hasRoom = true;
     boolean finished;
     boolean aborted;
 
@@ -48,6 +49,11 @@ final class ScriptedConnection implements WatcherConnection {
     public void write(byte[] bytes) {
         acceptedWrites--;
         written.add(new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public boolean hasRoomFor(byte[] frame) {
+        return hasRoom;
     }
 
     @Override

@@ -3,10 +3,14 @@ package io.rollcall.server.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.client.model.Instance;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -159,5 +163,36 @@ class WatchHubTest {
         slow.drained = true;
         rig.pass(Duration.ofMillis(200));
         assertThat(delivery).isCompletedWithValue(new DeliveryCheck.Result(1, 0));
+    }
+
+    @Test
+    void a_snapshot_of_large_instances_comes_in_small_frames() {
+        rig.json = shown -> shown.encoded().members();
+        for (int i = 0; i < 20; i++) {
+            Instance large = Instances.up("LARGE", "l-" + i).withMoreMetadata(Map.of("text", "x".repeat(100_000)));
+            rig.replica.register(Instances.registered(large), RequestOrigin.CLIENT);
+        }
+
+        ScriptedConnection watcher = rig.stream(WatchFilter.ALL, null);
+        rig.settle();
+
+        assertThat(watcher.text().length()).isGreaterThan(2_000_000);
+        assertThat(watcher.written.stream().map(String::length)).allMatch(length -> length < 600_000);
+    }
+
+    @Test
+    void a_watcher_waits_for_room_in_the_heap_budget_and_misses_nothing() {
+        ScriptedConnection watcher = rig.stream(WatchFilter.ALL, null);
+        rig.settle();
+        watcher.hasRoom = false;
+        rig.register("SHOP", "while-full");
+        rig.pass(Duration.ofMinutes(1));
+        assertThat(watcher.text()).doesNotContain("while-full");
+
+        watcher.hasRoom = true;
+        rig.pass(Duration.ofSeconds(1));
+
+        assertThat(watcher.text()).containsOnlyOnce("while-full");
+        assertThat(watcher.aborted).isFalse();
     }
 }

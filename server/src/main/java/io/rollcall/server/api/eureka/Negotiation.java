@@ -84,7 +84,10 @@ final class Negotiation {
     }
 
     static Response response(Answer answer, Rendering rendering) {
-        return Response.ok(reply(answer, rendering)).build();
+        // Without a type, Jersey would search for one that fits the entity.
+        return Response.ok(reply(answer, rendering))
+                .header("Content-Type", rendering.format().contentType())
+                .build();
     }
 
     static Response response(int status, byte[] body, Rendering.Format format) {

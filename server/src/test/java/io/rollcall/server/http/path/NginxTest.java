@@ -55,9 +55,11 @@ class NginxTest {
             watcher.send(RawRequest.of("GET", "/registry/api/v1/watch").bytes());
             watcher.read(true).expect(200);
 
-            proxy.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
+            proxy.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
+                    .expect(204);
             proxy.put("/registry/eureka/apps/SHOP/s-1").expect(200);
-            proxy.put("/registry/eureka/apps/SHOP/s-1/status?value=DOWN", "Origin", origin).expect(200);
+            proxy.put("/registry/eureka/apps/SHOP/s-1/status?value=DOWN", "Origin", origin)
+                    .expect(200);
 
             assertThat(new BufferedReader(new InputStreamReader(watcher.chunks(), StandardCharsets.UTF_8))
                             .lines()
@@ -65,7 +67,8 @@ class NginxTest {
                     .isTrue();
             assertThat(proxy.get("/registry").expect(301).header("Location")).isEqualTo("/registry/");
             assertThat(proxy.get("/registry/").expect(200).mediaType()).isEqualTo("text/html");
-            assertThat(proxy.json("/registry/openapi.json").at("/servers/0/url").asText()).isEqualTo("/registry");
+            assertThat(proxy.json("/registry/openapi.json").at("/servers/0/url").asText())
+                    .isEqualTo("/registry");
             String trusted = authority.certificate().toString();
             CommandRun run = CommandRun.of("ls", "SHOP", "--at", origin + "/registry", "--trusted-file", trusted);
             assertThat(run.out()).as(run.err()).contains("s-1", "down");
@@ -78,16 +81,26 @@ class NginxTest {
                 Nginx nginx = new Nginx(folder, identity, port, node.port())) {
             HttpTarget proxy = authority.at(port);
             for (String batch : List.of(
-                    "/eureka/peerreplication/batch", "/v2//peerreplication//batch/", "/v2/%20peerreplication%20/batch")) {
+                    "/eureka/peerreplication/batch",
+                    "/v2//peerreplication//batch/",
+                    "/v2/%20peerreplication%20/batch")) {
                 node.post("/registry" + batch, "{\"replicationList\":[]}").expect(200);
                 proxy.post("/registry" + batch, "{\"replicationList\":[]}").expect(403);
             }
             for (String header : List.of("X-Replication", "x-netflix-discovery-replication")) {
                 String body = InstanceBody.up("SHOP", header).json();
-                proxy.send("POST", "/registry/eureka/apps/SHOP", body, "Content-Type", "application/json", header, "true")
+                proxy.send(
+                                "POST",
+                                "/registry/eureka/apps/SHOP",
+                                body,
+                                "Content-Type",
+                                "application/json",
+                                header,
+                                "true")
                         .expect(204);
 
-                assertThat(node.json("/api/v1/instances/SHOP/" + header + "/history").findValuesAsText("by"))
+                assertThat(node.json("/api/v1/instances/SHOP/" + header + "/history")
+                                .findValuesAsText("by"))
                         .isNotEmpty()
                         .noneMatch(author -> author.contains("Eureka"));
             }
@@ -103,10 +116,17 @@ class NginxTest {
             String trusted = authority.certificate().toString();
 
             assertThat(List.of(
-                            authority.at(port).get("/registry/eureka/apps").expect(401).detail(),
-                            CommandRun.of("ls", "--at", url, "--trusted-file", trusted).err(),
-                            CommandRun.of("diff", url, url, "--trusted-file", trusted).err()))
-                    .allSatisfy(message -> assertThat(message).contains("asks who").doesNotContain("http://"));
+                            authority
+                                    .at(port)
+                                    .get("/registry/eureka/apps")
+                                    .expect(401)
+                                    .detail(),
+                            CommandRun.of("ls", "--at", url, "--trusted-file", trusted)
+                                    .err(),
+                            CommandRun.of("diff", url, url, "--trusted-file", trusted)
+                                    .err()))
+                    .allSatisfy(
+                            message -> assertThat(message).contains("asks who").doesNotContain("http://"));
         }
     }
 }
