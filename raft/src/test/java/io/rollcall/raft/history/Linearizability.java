@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +27,43 @@ public final class Linearizability {
     /** A state of the search: the operations that are already ordered, and the value after them. */
     private record Place(BitSet done, @Nullable String held) {}
 
+    /**
+     * The places that the search has reached. A place adds nothing if an earlier one differs only by having used fewer
+     * operations of unknown outcome, because these may still take effect from there.
+     */
+    private static final class Visited {
+        private final BitSet unknown;
+        private final Map<Place, List<BitSet>> byKnown = new HashMap<>();
+        private int size;
+
+        Visited(BitSet unknown) {
+            this.unknown = unknown;
+        }
+
+        boolean add(Place place) {
+            BitSet known = (BitSet) place.done().clone();
+            known.andNot(unknown);
+            BitSet unused = (BitSet) unknown.clone();
+            unused.andNot(place.done());
+            List<BitSet> earlier = byKnown.computeIfAbsent(new Place(known, place.held()), first -> new ArrayList<>());
+            if (earlier.stream().anyMatch(done -> !done.intersects(unused))) {
+                return false;
+            }
+            earlier.add(place.done());
+            size++;
+            return true;
+        }
+    }
+
     /** Whether such an order exists. */
     public static boolean holds(List<Operation> history) {
         List<Operation> operations = new ArrayList<>(history);
         operations.sort(Comparator.comparingLong(Operation::invoked));
-        Set<Place> seen = new HashSet<>();
+        BitSet unknown = new BitSet();
+        IntStream.range(0, operations.size())
+                .filter(i -> operations.get(i).outcome() == Outcome.UNKNOWN)
+                .forEach(unknown::set);
+        Visited seen = new Visited(unknown);
         Deque<Place> open = new ArrayDeque<>();
         open.push(new Place(new BitSet(operations.size()), null));
         while (!open.isEmpty()) {
@@ -39,15 +71,13 @@ public final class Linearizability {
             if (!seen.add(place)) {
                 continue;
             }
-            if (seen.size() > MOST_PLACES) {
+            if (seen.size > MOST_PLACES) {
                 throw new IllegalStateException("undecided after " + MOST_PLACES + " places");
             }
             if (allKnownAreDone(operations, place.done())) {
                 return true;
             }
-            for (Place next : nextPlaces(operations, place)) {
-                open.push(next);
-            }
+            nextPlaces(operations, place).forEach(open::push);
         }
         return false;
     }
@@ -82,7 +112,8 @@ public final class Linearizability {
                     // A read or failed operation that fits here changes nothing, so trying it later cannot help.
                     return List.of(then);
                 }
-                next.add(then);
+                // The last one is tried first, so an unknown outcome is used only where no other order works.
+                next.add(operation.outcome() == Outcome.UNKNOWN ? 0 : next.size(), then);
             }
         }
         return next;
@@ -130,12 +161,11 @@ public final class Linearizability {
     }
 
     private static boolean isFirstUnseen(List<Operation> operations, Place place, int index) {
-        if (operations.get(index).kind() != Kind.WRITE) {
-            return true;
-        }
+        Operation unknown = operations.get(index);
         return remaining(index, place.done())
                 .mapToObj(operations::get)
-                .filter(earlier -> earlier.kind() == Kind.WRITE && earlier.outcome() == Outcome.UNKNOWN)
+                .filter(earlier -> earlier.kind() == unknown.kind() && earlier.outcome() == Outcome.UNKNOWN)
+                .filter(earlier -> Objects.equals(earlier.expected(), unknown.expected()))
                 .allMatch(earlier -> isSeen(operations, place, String.valueOf(earlier.value())));
     }
 

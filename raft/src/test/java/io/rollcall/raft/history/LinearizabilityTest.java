@@ -76,6 +76,24 @@ class LinearizabilityTest {
                 .isFalse();
     }
 
+    @Test
+    void many_unknown_outcomes_as_after_a_hanging_disk_leave_the_search_small() {
+        List<Operation> history = new ArrayList<>();
+        for (int i = 0; i < 15; i++) {
+            history.add(lostWrite(i, "written" + i));
+            history.add(new Operation(i, Long.MAX_VALUE, Kind.SWAP, "created" + i, null, Outcome.UNKNOWN));
+            history.add(new Operation(i, Long.MAX_VALUE, Kind.CANCEL, null, null, Outcome.UNKNOWN));
+        }
+        for (int at = 100; at < 400; at += 10) {
+            history.add(write(at, at + 1, "v" + at));
+            history.add(new Operation(at + 2, at + 3, Kind.CANCEL, null, null, Outcome.DONE));
+        }
+        assertThat(Linearizability.holds(history)).isTrue();
+
+        history.add(read(500, 501, "v100"));
+        assertThat(Linearizability.holds(history)).isFalse();
+    }
+
     /** Makes a correct history of a register with eight clients whose calls overlap. */
     private static List<Operation> rightHistory(Random random, int count) {
         List<Operation> history = new ArrayList<>();

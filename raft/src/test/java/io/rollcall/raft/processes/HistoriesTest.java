@@ -102,6 +102,14 @@ class HistoriesTest {
                 System.out.println((i + 1) + " of " + HISTORIES + " histories, the last: " + result);
             }
         }
+        if (HISTORIES >= 3) {
+            Processes.await()
+                    .alias("the members take snapshots on the faulty disk")
+                    .until(() -> processes.ids().stream().anyMatch(id -> processes
+                            .status(id)
+                            .filter(status -> status.snapshotIndex() > 0)
+                            .isPresent()));
+        }
         System.out.printf(
                 "%d histories from seed %d are linearizable: %d operations, %d of unknown outcome, faults %s, slowest"
                         + " next change in ms %s, %d s%n",

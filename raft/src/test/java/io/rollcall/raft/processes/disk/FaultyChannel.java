@@ -50,8 +50,11 @@ final class FaultyChannel extends FileChannel {
     }
 
     @Override
-    public MappedByteBuffer map(MapMode mode, long position, long size) {
-        throw new UnsupportedOperationException("no member writes in this way");
+    public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
+        if (!mode.equals(MapMode.READ_ONLY)) {
+            throw new UnsupportedOperationException("no member writes in this way");
+        }
+        return real.map(mode, position, size);
     }
 
     @Override
