@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 
-/** The settings of docs/spring-settings.md do what that page says. */
+/** The Spring settings of docs/eureka-clients.md do what that page says. */
 @Tag("interop")
 class SpringSettingsIT {
     @ParameterizedTest
