@@ -4,7 +4,6 @@ import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import java.net.URI;
 import java.util.Map;
-import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** An instance of the registry as Spring shows it. Its secure port is used if it has one. */
@@ -36,9 +35,11 @@ public record RollcallServiceInstance(Instance instance) implements ServiceInsta
         return instance.securePort().enabled();
     }
 
+    /** Port 0 stands for the usual one, as in Spring's own instances. */
     @Override
     public URI getUri() {
-        return DefaultServiceInstance.getUri(this);
+        int usual = isSecure() ? 443 : 80;
+        return URI.create(getScheme() + "://" + HostAndPort.join(getHost(), getPort() > 0 ? getPort() : usual));
     }
 
     @Override
