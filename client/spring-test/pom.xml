@@ -207,6 +207,13 @@
           <groupId>org.springframework.cloud</groupId>
           <artifactId>${servlet.gateway}</artifactId>
           <scope>test</scope>
+          <exclusions>
+            <!-- Reads all configuration metadata at each start. -->
+            <exclusion>
+              <groupId>org.springframework.boot</groupId>
+              <artifactId>spring-boot-properties-migrator</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.retry</groupId>

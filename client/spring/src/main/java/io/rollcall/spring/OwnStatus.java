@@ -6,7 +6,7 @@ import io.rollcall.client.model.InstanceStatus;
  * The status that this application reports, and all that decides it. An override at the registry is apart from it.
  *
  * @param initial the configured status of the start
- * @param released whether somebody has set the status UP since, which ends an initial status that would stay
+ * @param released whether {@code setStatus} has received UP since, which ends an initial OUT_OF_SERVICE or DOWN
  */
 record OwnStatus(InstanceStatus initial, boolean released, Readiness readiness, Health health) {
     static final OwnStatus AT_START = new OwnStatus(InstanceStatus.STARTING, false, Readiness.NOT_YET, Health.GOOD);

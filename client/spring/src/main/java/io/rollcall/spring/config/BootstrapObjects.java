@@ -23,7 +23,7 @@ final class BootstrapObjects {
         return Objects.requireNonNull(type.cast(call(registry, "get", type)));
     }
 
-    /** Returns how the object of a type would be created now, if anybody has registered that. */
+    /** Returns the supplier that is registered for a type now. */
     <T> Optional<Supplier<T>> registered(Class<T> type) {
         return Optional.ofNullable(call(registry, "getRegisteredInstanceSupplier", type))
                 .map(supplier -> () -> Objects.requireNonNull(

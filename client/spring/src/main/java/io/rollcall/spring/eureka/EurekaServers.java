@@ -31,7 +31,7 @@ record EurekaServers(String plain, Map<String, String> byZone, List<String> unus
         Map<String, String> byZone = new LinkedHashMap<>();
         zones.forEach(zone -> byZone.put(zone, urls.getOrDefault(zone, ofDefaultZone)));
         if (byZone.values().stream().allMatch(String::isEmpty) && ofDefaultZone.isEmpty()) {
-            // The Netflix client would ask localhost, which nobody wants who names servers.
+            // No URL is selected. All are used then, where the Netflix client would ask localhost.
             return new EurekaServers(String.join(",", urls.values()), Map.of(), List.of());
         }
         zones.forEach(urls::remove);

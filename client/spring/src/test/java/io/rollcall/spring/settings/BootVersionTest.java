@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BootVersionTest {
     @ParameterizedTest
     @ValueSource(strings = {"2.3.12.RELEASE", "2.7.18", "3.0.0", "3.2.12"})
-    void an_old_version_is_told_to_keep_the_netflix_client(String version) {
+    void an_old_version_fails_and_the_message_names_the_netflix_client(String version) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> BootVersion.requireSupported(version))
                 .withMessageContainingAll(version, "3.3 or later", "keep spring-cloud-starter-netflix-eureka-client");
