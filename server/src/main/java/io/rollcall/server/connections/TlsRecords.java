@@ -11,10 +11,10 @@ import org.glassfish.grizzly.memory.MemoryManager;
 
 /**
  * Encrypts into arrays of the exact size. Grizzly uses 25 KB for each record, and keeps the last one with each
- * connection for as long as that is open.
+ * connection until the connection closes.
  */
 final class TlsRecords {
-    /** The engine needs room for the largest record, whatever it writes. */
+    /** The engine needs room for the largest record, even to write a small one. */
     private static final ThreadLocal<ByteBuffer> SCRATCH = ThreadLocal.withInitial(() -> ByteBuffer.allocate(0));
 
     private TlsRecords() {}

@@ -133,7 +133,7 @@ public final class UnreadData {
                 budget.take(share, piece.bytes);
             }
         }
-        // The largest piece may exceed the capacity. Otherwise nobody could read an answer that is larger than that.
+        // The largest piece may exceed the capacity. Otherwise a very large answer could never be sent.
         while (!sizes.isEmpty() && budget.room(share) + sizes.lastKey() < 0) {
             makeRoom();
         }

@@ -129,7 +129,7 @@ public final class HttpServer implements AutoCloseable {
     private boolean provesLogin(HttpRequestPacket request) {
         Route route = routes.of(request);
         if (route.role() == Role.PEER) {
-            // Anybody gets 204 for a greeting.
+            // A greeting gets 204 without a proof of the secret.
             return request.getResponse().getStatus() == 200;
         }
         return access == null ? !route.isForAnyone() : Admission.identity(request) != null;

@@ -1,11 +1,13 @@
 package io.rollcall.server.http;
 
+import jakarta.ws.rs.core.StreamingOutput;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.http.server.TimeoutHandler;
@@ -88,6 +90,11 @@ final class JerseyResponse implements ContainerResponseWriter {
         Object entity = answer.getEntity();
         if (entity instanceof byte[] bytes && bytes.length > ReplySender.USUAL_BYTES) {
             instead = Reply.of(answer.getStatus(), headers(answer), bytes);
+        } else if (entity instanceof StreamingOutput streamed
+                && request.getMethod() == Method.GET
+                && answer.getStatus() == 200) {
+            // Only reads, because a streamed reply can be refused.
+            instead = new Reply.Streamed(headers(answer), streamed);
         } else if (entity instanceof Reply reply) {
             instead = reply;
         } else {
@@ -116,7 +123,8 @@ final class JerseyResponse implements ContainerResponseWriter {
             // Jersey would log the failed write with a stack trace.
             return OutputStream.nullOutputStream();
         }
-        // The answer is small. With a limit on the queue, Grizzly would block this thread on a slow client.
+        // The answer is small, or as large as its request. With a limit on the queue, Grizzly would block this thread
+        // on a slow client.
         connection.setMaxAsyncWriteQueueSize(Integer.MAX_VALUE);
         var status = answer.getStatusInfo();
         if (status.getReasonPhrase() == null) {

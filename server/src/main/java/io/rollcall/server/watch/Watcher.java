@@ -36,7 +36,7 @@ public final class Watcher {
 
     private int written;
 
-    /** Ends the counting of what the watcher keeps while it waits; null if it has written since. */
+    /** Removes the waiting message and frame from the heap budget; null if they are not counted. */
     private @Nullable Runnable release;
 
     /** When the first change was made that this watcher has not received, by the hub's clock; empty if there is none. */

@@ -219,6 +219,18 @@ class NetworkBudgetTest {
     }
 
     @Test
+    void a_client_that_reads_late_receives_a_streamed_document_that_exceeds_the_budget() throws IOException {
+        start(64);
+        registerLarge(400, 30_000);
+        HttpConnection late = askWithoutReading(true, json("/api/v1/applications/LARGE"));
+
+        Eventually.until(() -> node.budget.used(UNREAD_ANSWERS) > node.budget.capacity(UNREAD_ANSWERS) / 3);
+
+        assertThat(late.read().expect(200).json().get("instances").size()).isEqualTo(400);
+        assertThat(node.budget.refusals(UNREAD_ANSWERS)).isZero();
+    }
+
+    @Test
     void small_answers_that_nobody_reads_stay_within_the_budget() throws IOException {
         start(32);
         registerLarge(1, 200_000);

@@ -11,7 +11,9 @@ import jakarta.ws.rs.container.AsyncResponse;
 import jakarta.ws.rs.container.Suspended;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.StreamingOutput;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A resource that completes its answers when the test says so. Each answer contains a text, the thread that created
@@ -124,10 +127,20 @@ public final class SlowResource {
 
     private static Response answerTo(String words, String body) {
         String made = Thread.currentThread().getName();
-        return Response.ok((StreamingOutput) out -> out.write(
-                        String.join(" ", words, made, Thread.currentThread().getName(), body)
-                                .getBytes(StandardCharsets.UTF_8)))
-                .type("text/plain")
-                .build();
+        @SuppressWarnings("InputStreamSlowMultibyteRead")
+        InputStream whenWritten = new InputStream() {
+            private @Nullable InputStream text;
+
+            @Override
+            public int read() throws IOException {
+                if (text == null) {
+                    String writer = Thread.currentThread().getName();
+                    text = new ByteArrayInputStream(
+                            String.join(" ", words, made, writer, body).getBytes(StandardCharsets.UTF_8));
+                }
+                return text.read();
+            }
+        };
+        return Response.ok(whenWritten).type("text/plain").build();
     }
 }
