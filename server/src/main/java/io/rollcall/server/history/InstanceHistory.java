@@ -37,6 +37,10 @@ public final class InstanceHistory {
 
     private static final int MOST_PER_INSTANCE = 16;
 
+    /** Within one millisecond, the numbers of the writes tell the order. */
+    private static final Comparator<InstanceEvent> IN_ORDER = Comparator.comparingLong(InstanceEvent::atMillis)
+            .thenComparing(InstanceEvent::write, Comparator.nullsFirst(Comparator.comparingLong(Dot::seq)));
+
     private final InstantSource wall;
     private final long startedAt;
     private final long maxBytes;
@@ -112,7 +116,7 @@ public final class InstanceHistory {
         List<EventOf> all = keys.stream()
                 .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
                 .filter(each -> each.event.type().isComingOrGoing())
-                .sorted(Comparator.comparingLong(each -> each.event.atMillis()))
+                .sorted(Comparator.comparing(EventOf::event, IN_ORDER))
                 .toList();
         return all.subList(Math.max(0, all.size() - MOST_PER_APPLICATION), all.size());
     }

@@ -3,6 +3,8 @@ package io.rollcall.server.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +72,16 @@ class InstanceHistoryTest {
                 .startsWith("s51 REGISTERED")
                 .endsWith("s99 REGISTERED", "s0 EXPIRED");
         assertThat(comingsAndGoings("CART")).containsExactly("c REGISTERED");
+    }
+
+    @Test
+    void events_of_one_millisecond_keep_the_order_of_their_writes() {
+        NodeId writer = new NodeId("a", 1);
+        history.add(new InstanceKey("SHOP", "s1"), EventType.REGISTERED, "", new Dot(writer, 1));
+        history.add(new InstanceKey("SHOP", "s2"), EventType.REGISTERED, "", new Dot(writer, 2));
+        history.add(new InstanceKey("SHOP", "s1"), EventType.CANCELLED, "", new Dot(writer, 3));
+
+        assertThat(comingsAndGoings("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
     }
 
     @Test
