@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -31,7 +30,10 @@ import org.apache.ratis.util.ProtoUtils;
  * the directory of its vote file. Any thread may call.
  */
 final class DurableAnswers {
-    /** Bounds the answers that wait for a hanging disk. The leader then sends the request again. */
+    /** Bounds the answers that wait for a hanging disk. Further ones fail, and the leader sends the request again. */
+    private static final int MAX_WAITING = 1_000;
+
+    /** How long a snapshot waits for earlier entries. */
     private static final Duration DISK_WAIT = Duration.ofSeconds(30);
 
     private final RaftServer server;
@@ -40,6 +42,8 @@ final class DurableAnswers {
     private final ReceivedSnapshots snapshots;
     /** The engine's answer to the last request that added entries. It writes them in order. Guarded by this. */
     private CompletableFuture<?> lastWrite = CompletableFuture.completedFuture(null);
+    /** Answers that have waited for {@link #lastWrite}. Guarded by this. */
+    private int waiting;
 
     /** @param group the directory with the log and the snapshots */
     DurableAnswers(RaftServer server, Path group) {
@@ -67,14 +71,21 @@ final class DurableAnswers {
         CompletableFuture<AppendEntriesReplyProto> reply = engine.appendEntriesAsync(request);
         if (isRepeated) {
             // The flush index alone is no proof: until the disk has truncated replaced entries, it still counts them.
-            CompletableFuture<?> written = lastWrite.copy().orTimeout(DISK_WAIT.toSeconds(), TimeUnit.SECONDS);
+            CompletableFuture<?> written = afterLastWrite();
             reply = reply.thenCompose(answer -> answer.getResult() == AppendResult.SUCCESS
                     ? written.thenApply(done -> answer)
                     : CompletableFuture.completedFuture(answer));
         } else if (log.contains(last)) {
             lastWrite = reply;
+            waiting = 0;
         }
         return reply.thenApply(answer -> requireFlushed(answer, log));
+    }
+
+    private CompletableFuture<?> afterLastWrite() {
+        return lastWrite.isDone() || ++waiting <= MAX_WAITING
+                ? lastWrite
+                : CompletableFuture.failedFuture(new IOException("the disk has not written earlier entries yet"));
     }
 
     private static AppendEntriesReplyProto requireFlushed(AppendEntriesReplyProto answer, RaftLog log) {
