@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the flags of a command into a record. A component {@code warmUp} is the flag {@code --warm-up}. */
@@ -28,6 +29,17 @@ public final class Flags {
         String separator() default ",";
     }
 
+    /** An unknown flag, such as {@code --help}. The message lists the known ones. */
+    static final class UsageException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        UsageException(String given, Map<String, String> values) {
+            super(values.entrySet().stream()
+                    .map(flag -> "\n  " + flag.getKey() + " " + flag.getValue())
+                    .collect(Collectors.joining("", given + ": these flags are allowed, each with a value:", "")));
+        }
+    }
+
     /**
      * Parses flags, each followed by its value. An unknown flag or an invalid value is an error.
      *
@@ -41,8 +53,7 @@ public final class Flags {
         values.putAll(defaults);
         for (int i = 0; i < arguments.size(); i += 2) {
             if (!values.containsKey(arguments.get(i)) || i + 1 == arguments.size()) {
-                throw new IllegalArgumentException(
-                        arguments.get(i) + ": allowed, each with a value, are " + values.keySet());
+                throw new UsageException(arguments.get(i), values);
             }
             values.put(arguments.get(i), arguments.get(i + 1));
         }

@@ -42,8 +42,16 @@ public final class Main {
             System.err.print(USAGE);
             System.exit(2);
         }
-        String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
-        switch (arguments[0]) {
+        try {
+            run(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
+        } catch (Flags.UsageException wrong) {
+            System.err.println(wrong.getMessage());
+            System.exit(2);
+        }
+    }
+
+    private static void run(String command, String[] rest) throws Exception {
+        switch (command) {
             case "cluster" -> ClusterCommand.run(rest);
             case "compare" -> CompareCommand.run(rest);
             case "consensus" -> ConsensusCommand.run(rest);
