@@ -14,7 +14,7 @@
 #tls.certificates-file: certificate.pem
 #access.file: access
 
-# A cluster: all its nodes, the authority of their certificates, and the secret that they share.
+# A cluster: all its nodes, the CA of their certificates, and the secret that they share.
 #peers: https://10.0.0.5:8761,https://10.0.0.6:8761,https://10.0.0.7:8761
 #tls.trusted-file: trusted.pem
 #cluster-secret-file: cluster-secret

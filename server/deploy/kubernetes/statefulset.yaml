@@ -45,7 +45,7 @@ spec:
       containers:
         - name: rollcall
           image: rollcall
-          # Each pod runs in the folder that rollcall init has written for it.
+          # Each pod runs in the directory that rollcall init has written for it.
           command: [bash, -c, 'cd "$HOSTNAME" && exec rollcall serve --config rollcall.yaml']
           # Settings of all nodes, in addition to the files of rollcall init.
           env:
@@ -79,7 +79,7 @@ spec:
             requests:
               cpu: 500m
               memory: 1Gi
-            # The heap takes up to 60 %. A limit of the processor would pause the node, and make it lose elections.
+            # The heap takes up to 60 %. A CPU limit would pause the node, and make it lose elections.
             limits:
               memory: 1Gi
           securityContext:

@@ -92,7 +92,7 @@ class TlsServersTest {
                 .contains("its certificate is for other names");
         assertThat(reason(authority.issue("ended", "ip:127.0.0.1", -2))).contains("its certificate has ended");
         assertThat(reason(TestAuthority.create(folder, "foreign").issue("stranger")))
-                .contains("no authority that is trusted here has signed its certificate");
+                .contains("no CA that is trusted here has signed its certificate");
     }
 
     private String reason(TestIdentity identity) {

@@ -91,7 +91,7 @@ final class DataDirectory {
         String what = user() + " cannot write to the data directory " + directory + ": " + reason(failed);
         return failed instanceof AccessDeniedException
                 ? what + ownerOf(place) + ". Let this user write there, " + REMEDY
-                : what + (place.endsWith(directory) ? "" : ", at " + place) + ". Mend that, " + REMEDY;
+                : what + (place.endsWith(directory) ? "" : ", at " + place) + ". Fix that, " + REMEDY;
     }
 
     private static Path existing(Path directory) {

@@ -84,6 +84,6 @@ record NewMemberCheck(Engine engine, Member member) {
     private String ownLog(String evidence) {
         return member.id() + " has a log of its own (" + evidence
                 + "). Run 'rollcall snapshot save --stale FILE' there,"
-                + " restart it without its folder in data-dir, add it again, and restore the file";
+                + " restart it without its directory in data-dir, add it again, and restore the file";
     }
 }

@@ -69,7 +69,7 @@ public record RaftSettings(
             if (security instanceof PeerSecurity.LoopbackOnly && members.size() > 1 && !member.isLoopback()) {
                 throw new IllegalArgumentException("raft member " + member.id() + " at " + member.address()
                         + " is not on loopback, and there is no TLS between members: anyone who reaches that port could"
-                        + " write into the log. Give key, certificates and trusted authorities, or say that insecure"
+                        + " write into the log. Give key, certificates and trusted CAs, or say that insecure"
                         + " is meant");
             }
         }

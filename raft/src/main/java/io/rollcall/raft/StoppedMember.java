@@ -44,8 +44,9 @@ public record StoppedMember(
     static StoppedMember read(Path directory) throws IOException {
         Path file = directory.resolve(MemberFile.NAME);
         if (!Files.exists(file)) {
-            throw new ObstacleException(directory + " is not the folder of a node with persistent entries: there is no "
-                    + MemberFile.NAME + " in it. Name the folder that has the name of the node, below its data-dir");
+            throw new ObstacleException(directory
+                    + " is not the directory of a node with persistent entries: there is no " + MemberFile.NAME
+                    + " in it. Name the directory that has the name of the node, below its data-dir");
         }
         MemberFile.Owner owner = MemberFile.readOwner(file);
         Path group = RaftSettings.groupDirectory(directory, owner.cluster());

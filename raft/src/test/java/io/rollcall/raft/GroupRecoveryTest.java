@@ -209,6 +209,6 @@ class GroupRecoveryTest {
     @Test
     void a_directory_without_data_is_named() {
         assertThatThrownBy(() -> GroupRecovery.open(List.of(directory)))
-                .hasMessageContaining("is not the folder of a node with persistent entries");
+                .hasMessageContaining("is not the directory of a node with persistent entries");
     }
 }

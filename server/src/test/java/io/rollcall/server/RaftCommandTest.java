@@ -61,7 +61,7 @@ class RaftCommandTest {
         assertThat(byUrl.out()).contains("RUNNING");
         assertThat(byFile.out()).contains("RUNNING");
         assertThat(untrusting.err())
-                .contains("https://***@" + address, "no authority that is trusted here", "--trusted-file")
+                .contains("https://***@" + address, "no CA that is trusted here", "--trusted-file")
                 .doesNotContain("geheim");
         node.verify(
                 2,

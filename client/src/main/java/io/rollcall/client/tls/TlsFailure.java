@@ -24,7 +24,7 @@ public final class TlsFailure {
                 return "its certificate is for other names than the one in the URL (" + said + ")";
             }
             if (cause instanceof CertPathBuilderException || said.contains("Path does not chain")) {
-                return "no authority that is trusted here has signed its certificate";
+                return "no CA that is trusted here has signed its certificate";
             }
             if (said.startsWith("Unsupported or unrecognized SSL message")
                     || said.startsWith("Unrecognized SSL message")) {

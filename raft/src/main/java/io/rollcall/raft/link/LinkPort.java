@@ -174,7 +174,7 @@ public final class LinkPort implements Closeable {
         if (message.startsWith("Received fatal alert")) {
             reason = "it refuses the certificate of this member (" + message + ")";
         } else if (message.startsWith("Empty client certificate chain")) {
-            reason = "it has no certificate of an authority that is trusted here";
+            reason = "it has no certificate of a CA that is trusted here";
         }
         log.warn(
                 "a Raft member at {} cannot connect to this one: {}",

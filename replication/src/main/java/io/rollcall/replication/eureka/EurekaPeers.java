@@ -119,7 +119,7 @@ public final class EurekaPeers {
             if (droppedChanges.getAndIncrement() == 0) {
                 log.error(
                         "clients change instances faster than this node can pass the changes on to Eureka servers. Some"
-                                + " are lost there until the clients renew; give this node more processor time");
+                                + " are lost there until the clients renew; give this node more CPU time");
             }
             return;
         }

@@ -150,7 +150,7 @@ record AccessCommand() implements Command {
             return before;
         } catch (IOException refused) {
             throw new CommandFailedException("cannot write " + file + ": "
-                    + (refused instanceof NoSuchFileException ? "its folder does not exist" : refused));
+                    + (refused instanceof NoSuchFileException ? "its directory does not exist" : refused));
         }
     }
 }

@@ -47,14 +47,14 @@ record InitCommand(Map<String, String> environment) implements Command {
                                 "Name of a node, and all host names and IP addresses at which others reach it, with"
                                         + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
                         .build())
-                .addOption(Options.text(FOLDER, "FOLDER", "The folder to create. Default secured."))
+                .addOption(Options.text(FOLDER, "DIR", "The directory to create. Default secured."))
                 .addOption(Options.flag(
                         ADD,
-                        "Writes the folders of further nodes for the cluster in FOLDER, and prints how they join."))
+                        "Writes the directories of further nodes for the cluster in DIR, and prints how they join."))
                 .addOption(
                         Options.flag(
                                 RENEW,
-                                "Writes new keys and certificates, signed by the authority in FOLDER, for all of its nodes or"
+                                "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or"
                                         + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
     }
 
@@ -106,11 +106,11 @@ record InitCommand(Map<String, String> environment) implements Command {
             }
             console.out()
                     .println("Copy the files of each node in " + target
-                            + " over those in its folder. A running node reads them within 10 s.");
+                            + " over those in its directory. A running node reads them within 10 s.");
         }
         Optional<Addition> addition = renewal.addition();
         if (addition.isPresent()) {
-            console.out().println("A new node has a complete folder of its own, and joins in four steps.");
+            console.out().println("A new node has a complete directory of its own, and joins in four steps.");
             add(addition.get(), instructions, console);
         }
     }

@@ -34,7 +34,7 @@ record NodeAccess(
         return spec.addOption(Options.text(
                         TRUSTED.option(),
                         "FILE",
-                        "Certificate (PEM) of the authority behind https URLs. Default: " + TRUSTED.variable()
+                        "Certificate (PEM) of the CA behind https URLs. Default: " + TRUSTED.variable()
                                 + ", or those of Java."))
                 .addOption(Options.text(
                         CREDENTIALS.option(),

@@ -45,11 +45,11 @@ final class RecoverCommand {
                         .index("0..*")
                         .arity("1..*")
                         .required(true)
-                        .paramLabel("FOLDER")
+                        .paramLabel("DIR")
                         .type(List.class)
                         .auxiliaryTypes(Path.class)
                         .description(
-                                "The folder with the name of the node, below its data-dir. Copies of the folders of"
+                                "The directory with the name of the node, below its data-dir. Copies of the directories of"
                                         + " other members may follow: the newest entries of all are kept.")
                         .build())
                 .addOption(Options.text(
@@ -102,7 +102,7 @@ final class RecoverCommand {
     }
 
     private static void describe(GroupRecovery recovery, PrintWriter out) {
-        TextTable table = new TextTable("MEMBER", "ENTRIES", "LAST WRITE", "LOG", "FOLDER");
+        TextTable table = new TextTable("MEMBER", "ENTRIES", "LAST WRITE", "LOG", "DIRECTORY");
         for (StoppedMember survivor : recovery.survivors()) {
             table.add(
                     PrintedText.of(survivor.id()),
@@ -125,7 +125,7 @@ final class RecoverCommand {
         out.println("The entries of " + newest.id() + " are kept.");
         if (!lost.isEmpty()) {
             out.println("Later writes that only " + lost
-                    + " had are lost. If you have a copy of such a folder, name it too.");
+                    + " had are lost. If you have a copy of such a directory, name it too.");
         }
     }
 
@@ -146,9 +146,10 @@ final class RecoverCommand {
         out.println("1. Set raft.cluster: " + cluster + " in the settings of every node.");
         out.println("2. Start " + recovery.member().id() + ".");
         if (!invited.isEmpty()) {
-            out.println("3. Start the other nodes without their old folders of persistent entries. They are added.");
+            out.println(
+                    "3. Start the other nodes without their old directories of persistent entries. They are added.");
         } else if (!recovery.others().isEmpty()) {
-            out.println("3. Start each other node without its old folder of persistent entries, and add it:");
+            out.println("3. Start each other node without its old directory of persistent entries, and add it:");
             recovery.others()
                     .forEach(other -> out.println("   rollcall raft add " + other.id() + "@" + other.address()));
         }

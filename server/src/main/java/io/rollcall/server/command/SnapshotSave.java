@@ -47,10 +47,10 @@ record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
     private void requireTarget(boolean force) {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
-            throw new CommandFailedException(file + " is a folder; name a file in it");
+            throw new CommandFailedException(file + " is a directory; name a file in it");
         }
         if (folder == null || !Files.isDirectory(folder)) {
-            throw new CommandFailedException("there is no folder " + folder + " for " + file.getFileName());
+            throw new CommandFailedException("there is no directory " + folder + " for " + file.getFileName());
         }
         if (!force && Files.exists(file)) {
             throw new CommandFailedException(file + " exists; --force replaces it");

@@ -66,7 +66,7 @@ public final class Keys {
             "This node's private key (PEM, without a password). With it and its certificate, `port` speaks TLS 1.2 and 1.3. The files of `tls.*` are read again when they change.");
     public static final Key<Optional<Path>> TLS_CERTIFICATES_FILE = file(
             "tls.certificates-file",
-            "Its certificate (PEM), followed by those that lead up to the authority. It must contain every name and address by which others call this node.");
+            "Its certificate (PEM), followed by those that lead up to the CA. It must contain every name and address by which others call this node.");
     public static final Key<Boolean> TLS_REQUIRED = add(
             Key.flag(
                     "tls.required",
@@ -74,7 +74,7 @@ public final class Keys {
                     "Whether a port that speaks TLS answers plain HTTP with 403, except for `/health`. `false` is for the time in which clients move to https."));
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
-            "Certificate (PEM) of the authority that signs the certificates of the other nodes, in place of those of Java. With it, peers found by `dns:` and `srv:` are called with https.");
+            "Certificate (PEM) of the CA that signs the certificates of the other nodes, in place of those of Java. With it, peers found by `dns:` and `srv:` are called with https.");
     public static final Key<List<String>> BROWSER_ORIGINS = parts(
             "browser.origins",
             "",
@@ -155,7 +155,7 @@ public final class Keys {
             "raft.tls-certificates-file", "Its certificate (PEM), followed by those that lead up to the trusted one.");
     public static final Key<Optional<Path>> RAFT_TRUSTED_FILE = file(
             "raft.tls-trusted-file",
-            "Certificate (PEM) of the authority that signs the members' certificates, and nobody else's.");
+            "Certificate (PEM) of the CA that signs the members' certificates, and nobody else's.");
     public static final Key<Duration> RAFT_ELECTION = add(
             Key.duration(
                     "raft.election-timeout",
@@ -255,7 +255,7 @@ public final class Keys {
             0,
             0,
             1_000,
-            "Threads that render reads, and as many for registrations; 0 is twice the processors, at least 4."));
+            "Threads that render reads, and as many for registrations; 0 is twice the CPUs, at least 4."));
     public static final Key<Integer> CACHE = add(
             Key.number(
                     "cache-mib",

@@ -46,7 +46,7 @@ final class HandshakeFailures {
         return "it ended the handshake, as clients do that refuse a certificate"
                 + (message == null ? "" : " (" + message + ")") + ". The one of this node "
                 + CertificateNames.of(own.get())
-                + ": does the client trust that authority, and use one of these names?";
+                + ": does the client trust that CA, and use one of these names?";
     }
 
     long count() {

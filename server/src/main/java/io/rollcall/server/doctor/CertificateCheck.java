@@ -39,7 +39,7 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
     private String renewal() {
         return "rollcall init --renew " + config.get(Keys.NAME) + "="
                 + (ownHosts.isEmpty() ? "HOST" : String.join(",", ownHosts))
-                + "   (or a new certificate from your authority)";
+                + "   (or a new certificate from your CA)";
     }
 
     /** Other nodes usually trust the same authority as this one, so they would refuse its certificate. */

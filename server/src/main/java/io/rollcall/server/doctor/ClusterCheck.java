@@ -27,7 +27,7 @@ record ClusterCheck(List<NodeReport> nodes) implements Check {
             if (one.incarnation() != other.incarnation()) {
                 found.add(Finding.problem(
                         "The nodes at " + one.url() + " and " + other.url() + " are both called " + one.name()
-                                + ", so the older one steps back.",
+                                + ", so the older one takes no writes.",
                         "name: " + one.name() + "-2   (at one of them)"));
             }
             return;

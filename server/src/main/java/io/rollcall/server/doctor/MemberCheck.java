@@ -40,7 +40,7 @@ record MemberCheck(Config config, List<NodeReport> nodes) implements Check {
         return List.of(Finding.problem(
                 "The persistent entries are in Raft groups that were formed separately: " + names + ".",
                 "keep one group; at each other node, run rollcall snapshot save --stale FILE, and restart it without"
-                        + " its folder below data-dir"));
+                        + " its directory below data-dir"));
     }
 
     private List<Finding> compareMembers() {

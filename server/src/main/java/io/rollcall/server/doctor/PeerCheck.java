@@ -66,7 +66,7 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
         if (why.contains("secret")) {
             return new ConfigLine(config).now(Keys.CLUSTER_SECRET_FILE);
         }
-        if (why.contains("no authority that is trusted here")) {
+        if (why.contains("no CA that is trusted here")) {
             return new ConfigLine(config).now(Keys.TLS_TRUSTED_FILE);
         }
         String other = why.contains("https only") || why.contains("speaks no TLS")

@@ -21,7 +21,7 @@ record ProcessMetrics() implements MetricGroup {
         }
         page.gauge("jvm_threads_current", "Running threads")
                 .add(ManagementFactory.getThreadMXBean().getThreadCount());
-        Metric cpu = page.counter("process_cpu_seconds_total", "Processor time of this process");
+        Metric cpu = page.counter("process_cpu_seconds_total", "CPU time of this process");
         Metric open = page.gauge("process_open_fds", "Open file descriptors, including connections");
         Metric most = page.gauge("process_max_fds", "Limit of open file descriptors");
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {

@@ -141,7 +141,7 @@ public final class RegistryHttp {
         if (cause instanceof SSLException) {
             String why = TlsFailure.explain(cause);
             return "cannot speak TLS with " + address + ": " + why
-                    + (why.endsWith("?") ? "" : ". --trusted-file names the authority of your own certificates");
+                    + (why.endsWith("?") ? "" : ". --trusted-file names the CA of your own certificates");
         }
         return address + " gives no whole answer: "
                 + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage());

@@ -223,7 +223,7 @@ public final class RegistryNode implements NodeState, AutoCloseable {
             if (!stoodStill.isZero()) {
                 log.warn(
                         "this process stood still for {} ms, and extended all leases by that time. If this happens often,"
-                                + " give it more memory (-Xmx) or processor time",
+                                + " give it more memory (-Xmx) or CPU time",
                         stoodStill.toMillis());
             }
             if (++ticks % TICKS_A_SECOND == 0) {

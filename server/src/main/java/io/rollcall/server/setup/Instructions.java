@@ -50,7 +50,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add(addition.source()
                 .map(source -> "1. The files " + shared + " are copies of those in " + source
                         + ". If the running nodes have newer ones, replace them.")
-                .orElse("1. Copy the files " + shared + " from a running node into each new folder in " + folder
+                .orElse("1. Copy the files " + shared + " from a running node into each new directory in " + folder
                         + "."));
         lines.add("");
         lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of "
@@ -79,8 +79,8 @@ public record Instructions(Path folder, Launcher launcher) {
                     .map(node -> folder.resolve(node.name()).toString())
                     .toList();
             return List.of(
-                    "Install Rollcall at each machine as it is here, copy the node's folder ("
-                            + String.join(", ", folders) + ") to it, and start the node in that folder:",
+                    "Install Rollcall at each machine as it is here, copy the node's directory ("
+                            + String.join(", ", folders) + ") to it, and start the node in that directory:",
                     "  " + serve);
         }
         List<String> lines = new ArrayList<>(List.of(nodes.size() > 1 ? "Start the nodes:" : "Start the node:"));

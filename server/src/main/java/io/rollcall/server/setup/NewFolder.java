@@ -38,7 +38,7 @@ public final class NewFolder implements AutoCloseable {
             return new NewFolder(absolute, Files.createTempDirectory(parent, "." + absolute.getFileName() + "-"));
         } catch (IOException refused) {
             throw new CommandFailedException(
-                    "cannot create a folder in " + parent + ": does it exist, and may you write there?");
+                    "cannot create a directory in " + parent + ": does it exist, and may you write there?");
         }
     }
 

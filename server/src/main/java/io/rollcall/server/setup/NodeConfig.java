@@ -39,7 +39,7 @@ final class NodeConfig {
             settings.put(Keys.RAFT_CERTIFICATES_FILE.name(), RAFT_CERTIFICATE);
             settings.put(Keys.RAFT_TRUSTED_FILE.name(), RAFT_TRUSTED);
         }
-        StringBuilder yaml = new StringBuilder("# Start the node in this folder: the paths are relative to it.\n");
+        StringBuilder yaml = new StringBuilder("# Start the node in this directory: the paths are relative to it.\n");
         settings.forEach((key, value) -> yaml.append(key + ": " + value + "\n"));
         return yaml.toString();
     }

@@ -68,7 +68,7 @@ public record Plan(List<PlannedNode> nodes) {
             return parse(TextFile.read(file, MAX_BYTES).lines());
         } catch (IOException unreadable) {
             throw new CommandFailedException(file + " cannot be read (" + TextFile.reason(unreadable)
-                    + "): --folder names the folder that init has written");
+                    + "): --folder names the directory that init has written");
         }
     }
 

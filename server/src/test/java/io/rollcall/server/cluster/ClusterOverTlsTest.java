@@ -109,7 +109,7 @@ class ClusterOverTlsTest {
                 .json("/api/v1/cluster")
                 .path("mesh")
                 .toString()
-                .contains("no authority that is trusted here has signed its certificate"));
+                .contains("no CA that is trusted here has signed its certificate"));
         Eventually.until(
                 "the failed handshakes are counted",
                 () -> targets.get(0)

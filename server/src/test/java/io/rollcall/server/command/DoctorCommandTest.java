@@ -108,7 +108,7 @@ class DoctorCommandTest {
         try (RunningNode one = new RunningNode("name=a");
                 RunningNode other = new RunningNode("name=a")) {
             assertThat(atNodes(one.url() + "," + other.url()).out())
-                    .contains("are both called a, so the older one steps back.", "name: a-2   (at one of them)");
+                    .contains("are both called a, so the older one takes no writes.", "name: a-2   (at one of them)");
         }
     }
 

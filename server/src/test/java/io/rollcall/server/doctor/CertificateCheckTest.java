@@ -41,7 +41,7 @@ class CertificateCheckTest {
         assertProblem(
                 check(node, authority.certificate(), "a.example"),
                 ", in 2 days. Replace the file",
-                "rollcall init --renew a=a.example   (or a new certificate from your authority)");
+                "rollcall init --renew a=a.example   (or a new certificate from your CA)");
     }
 
     @Test
@@ -50,7 +50,7 @@ class CertificateCheckTest {
         assertProblem(
                 check(node, authority.certificate(), "b.example"),
                 "It lacks b.example, by which peers",
-                "rollcall init --renew a=b.example   (or a new certificate from your authority)");
+                "rollcall init --renew a=b.example   (or a new certificate from your CA)");
         assertNoProblem(check(node, authority.certificate(), "a.example"));
     }
 

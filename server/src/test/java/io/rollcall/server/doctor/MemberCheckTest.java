@@ -39,7 +39,7 @@ class MemberCheckTest {
         assertProblem(
                 new MemberCheck(config("name=a"), List.of(a, node("b", "02"), node("c", "01"))),
                 "The persistent entries are in Raft groups that were formed separately: a, c and b",
-                "keep one group; at each other node, run rollcall snapshot save --stale FILE, and restart it without its folder below data-dir");
+                "keep one group; at each other node, run rollcall snapshot save --stale FILE, and restart it without its directory below data-dir");
         assertThat(new MemberCheck(config("name=a"), List.of(a, node("b", null))).run())
                 .isEmpty();
     }

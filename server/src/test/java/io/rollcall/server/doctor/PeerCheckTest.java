@@ -82,7 +82,7 @@ class PeerCheckTest {
             assertProblem(check(secured.url()), "it answers https only", "--peers " + https);
             assertProblem(
                     check(plain.url().replace("http:", "https:")), "it speaks no TLS there", "--peers " + plain.url());
-            assertProblem(check(https), "no authority that is trusted here", "tls.trusted-file: FILE");
+            assertProblem(check(https), "no CA that is trusted here", "tls.trusted-file: FILE");
         }
     }
 

@@ -155,7 +155,7 @@ class InitCommandTest {
         assertThat(certificate(certificate).getPublicKey())
                 .isNotEqualTo(certificate(own.resolve("a/certificate.pem")).getPublicKey());
         assertThat(own.resolve("authority/nodes")).hasContent("a=10.0.0.9:8761\n");
-        assertThat(init(folder.resolve("none"), "--renew").err()).contains("--folder names the folder that init");
+        assertThat(init(folder.resolve("none"), "--renew").err()).contains("--folder names the directory that init");
     }
 
     /** Returns a copy of the cluster's folder, which a test may change. */

@@ -47,7 +47,7 @@ final class ServerJar {
             Files.copy(jar, file, StandardCopyOption.REPLACE_EXISTING);
             return file.toUri().toURL();
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot copy rollcall.jar to the folder for temporary files", failed);
+            throw new UncheckedIOException("cannot copy rollcall.jar to the directory for temporary files", failed);
         }
     }
 }

@@ -18,7 +18,7 @@ final class IgnoredSettings {
 
     private static final List<Reason> REASONS = List.of(
             new Reason(
-                    "the starter sends no client certificate, and reads authorities in PEM format; set"
+                    "the starter sends no client certificate, and reads CA certificates in PEM format; set"
                             + " spring.cloud.rollcall.trusted-file, and put a name and a secret into the server's URL",
                     "client.tls.enabled=false",
                     "client.tls.key-password",
