@@ -105,7 +105,10 @@ final class MemberRequests implements LinkPort.Requests {
     @Override
     public void disconnected(String from) {
         disconnected.accept(from);
-        durable.disconnected(from);
+        // The member's next connection may have begun another transfer already.
+        if (!rpc.isCalledBy(from)) {
+            durable.disconnected(from);
+        }
     }
 
     private void answer(String from, MemberCall call, byte[] body, Answer answer) throws IOException {
