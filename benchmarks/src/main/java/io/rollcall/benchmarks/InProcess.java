@@ -27,7 +27,11 @@ public final class InProcess {
     private static final Rendering GZIP = new Rendering(Rendering.Format.JSON, false, true);
 
     private final Duration[] offset = {Duration.ZERO};
+    /** A node trims its caches once a second. Without that, replaced blocks would use up their budget. */
+    private static final int READS_PER_TRIM = 1_000;
+
     private final RegistryCore core;
+    private long reads;
 
     public InProcess() {
         core = RegistryCore.create(
@@ -70,6 +74,9 @@ public final class InProcess {
 
     /** Returns an answer as compressed JSON in the full format. */
     public Answer.Whole read(Query query) {
+        if (++reads % READS_PER_TRIM == 0) {
+            core.reader().trim();
+        }
         if (core.reader().read(query, GZIP) instanceof Answer.Whole whole) {
             return whole;
         }

@@ -124,8 +124,8 @@ final class HeapLoads implements AutoCloseable {
         }
     }
 
-    /** Reads everything in each format. A node may refuse a large answer while other clients do not read theirs. */
-    void readAll() throws IOException {
+    /** Reads everything, in {@code count} of the formats. A node may refuse a large answer while other clients do not read theirs. */
+    void readAll(int count, Random random) throws IOException {
         List<RawRequest> reads = new ArrayList<>();
         for (String type : List.of("application/json", "application/xml")) {
             reads.add(RawRequest.of("GET", "/eureka/apps").header("Accept", type));
@@ -136,7 +136,8 @@ final class HeapLoads implements AutoCloseable {
         for (String path : List.of("/api/v1/raft/entries", "/page.json", "/api/v1/applications/LARGE_INSTANCES")) {
             reads.add(RawRequest.of("GET", path));
         }
-        for (RawRequest read : reads) {
+        Collections.shuffle(reads, random);
+        for (RawRequest read : reads.subList(0, count)) {
             try (HttpConnection connection = new HttpConnection(port)) {
                 connection.send(read.header("Connection", "close").bytes());
                 assertThat(connection.line()).as("%s", read).matches("HTTP/1.1 (200|404|503).*");

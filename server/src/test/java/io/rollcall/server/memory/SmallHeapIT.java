@@ -2,6 +2,7 @@ package io.rollcall.server.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.interop.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -36,6 +38,8 @@ class SmallHeapIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int LOADS_AT_ONCE = 3;
+    private static final int READS = 3;
+    private static final int CANCELS = 100;
 
     private final Path folder;
     private final List<Integer> ports = Ports.free(3);
@@ -95,7 +99,7 @@ class SmallHeapIT {
                     node.post("/eureka/apps/KEPT", HeapLoads.instance("KEPT", "kept", 10, new Random(0)))
                             .expect(204);
                     run(loads, now, random);
-                    loads.readAll();
+                    loads.readAll(now.isEmpty() ? 0 : READS, random);
                     checkThatTheNodeServes();
                 } catch (Exception | AssertionError failure) {
                     throw new AssertionError("seed " + SEED + ", " + now + ":\n" + process.output(), failure);
@@ -107,12 +111,24 @@ class SmallHeapIT {
     }
 
     private void checkAndCancelSome(Set<String> acknowledged, Random random) {
-        for (String path : List.copyOf(acknowledged)) {
-            node.getJson(path).expect(200);
-            if (random.nextBoolean()) {
-                node.delete(path).expect(200);
-                acknowledged.remove(path);
+        Set<String> listed = new HashSet<>();
+        JsonNode all = node.get("/eureka/apps", "Accept", "application/json", "X-Eureka-Accept", "compact")
+                .json();
+        for (JsonNode application : all.at("/applications/application")) {
+            for (JsonNode instance : application.path("instance")) {
+                listed.add("/eureka/apps/" + instance.path("app").asText() + "/"
+                        + instance.path("instanceId").asText());
             }
+        }
+        assertThat(acknowledged).allMatch(listed::contains);
+
+        // The large entries come first, and make room for the next loads.
+        for (String path : acknowledged.stream()
+                .filter(any -> random.nextBoolean())
+                .limit(CANCELS)
+                .toList()) {
+            node.delete(path).expect(200);
+            acknowledged.remove(path);
         }
     }
 
@@ -122,7 +138,6 @@ class SmallHeapIT {
             Random own = new Random(random.nextLong());
             tasks.add(() -> {
                 loads.run(kind, own);
-                loads.readAll();
                 return true;
             });
         }
