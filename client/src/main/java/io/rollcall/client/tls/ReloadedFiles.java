@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A value that is computed from PEM files, and computed again when the files change. While the files are missing, half
- * written or do not fit together, the last good value stays in use.
+ * written or do not fit together, the last good value stays in use. Thread-safe.
  */
 final class ReloadedFiles<T> {
     private static final Logger log = LoggerFactory.getLogger(ReloadedFiles.class);

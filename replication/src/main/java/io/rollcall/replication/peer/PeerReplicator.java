@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a {@link Replica} in step with its peers: sends them this node's own writes, pulls missing ones, and answers
- * their requests. It never forwards another node's writes. Any thread may call its methods.
+ * their requests. It never forwards another node's writes.
+ *
+ * <p>Any thread may call its methods. Its state belongs to the loop, but requests of peers are answered on the caller's
+ * thread.
  */
 public final class PeerReplicator {
     private static final Duration FINISH_POLL = Duration.ofMillis(10);

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Finds the peers that the configured sources name, and notifies a listener when they change. While a source fails, its
  * last good answer stays in use: a DNS outage must not split the cluster.
  *
- * <p>All look-ups run on the loop and may block it, so nothing urgent may use the same loop.
+ * <p>All look-ups run on the loop and may block it, so nothing urgent may use the same loop. Any thread may
+ * read the states of the sources.
  */
 public final class Discovery {
     private static final Logger log = LoggerFactory.getLogger(Discovery.class);

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Recognises Eureka servers by credentials or address. A node that listens only on loopback trusts every caller. */
+/**
+ * Recognises Eureka servers by credentials or address. A node that listens only on loopback trusts every caller.
+ * Thread-safe.
+ */
 final class EurekaTrust implements Predicate<Caller> {
     /** Nodes of the first release send the byte order mark of their credentials file as a part of the user name. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
  * Loads and compiles most of the code before a node reports that it is ready. It sends the most common client requests to
  * a second node on a free loopback port, which keeps them out of the real registry and its counters. On a small machine,
  * reading and copying the registry come first, and the node does not wait for a warm-up that they have delayed.
+ * Any thread may close it.
  */
 public final class WarmUp implements AutoCloseable {
     /** No warm-up: the node is ready at once. */
