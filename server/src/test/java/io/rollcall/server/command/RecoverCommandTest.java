@@ -39,7 +39,7 @@ class RecoverCommandTest {
                     .expect(200);
             assertRefused("a running node uses the data directory " + data, data.toString(), "--yes");
         }
-        assertRefused("is not the folder of a node with persistent entries", folder.toString());
+        assertRefused("is not the directory of a node with persistent entries", folder.toString());
         assertRefused("--cluster has to differ", data.toString(), "--yes", "--cluster", "rollcall");
 
         try (TestProcess recovery = CommandProcess.start("raft", "recover", data.toString())) {
