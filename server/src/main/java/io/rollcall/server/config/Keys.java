@@ -199,7 +199,7 @@ public final class Keys {
                     1_000_000,
                     1,
                     10_000_000,
-                    "Instances and persistent entries beyond which new ones are answered 503. The [heap budget](scale.md#the-heap-budget) may allow fewer."));
+                    "Instances and persistent entries beyond which new ones are answered 503. The heap budget (docs/production.md) may allow fewer."));
     public static final Key<Integer> LIMIT_DOCUMENT = add(
             Key.number(
                     "limits.document-kib",
@@ -269,7 +269,7 @@ public final class Keys {
             "health.checks",
             "",
             CheckRules.FORM,
-            "Which persistent entries are checked, and how, by application; an entry's metadata overrides it. See docs/health-checks.md.",
+            "Which persistent entries are checked, and how, by application; an entry's metadata overrides it. See docs/persistent-entries.md#health-checks.",
             Key.Kind.SEMICOLONS,
             CheckRules::parse);
     public static final Key<AllowList> HEALTH_ALLOW = parts(
@@ -305,7 +305,7 @@ public final class Keys {
             "text",
             "json"));
     public static final Key<Boolean> LOG_REQUESTS =
-            add(Key.flag("log.requests", false, "Whether each request is logged, see docs/logs.md."));
+            add(Key.flag("log.requests", false, "Whether each request is logged, see docs/monitoring.md#requests."));
 
     private Keys() {}
 

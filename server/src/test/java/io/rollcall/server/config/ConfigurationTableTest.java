@@ -17,19 +17,23 @@ class ConfigurationTableTest {
 
     private static final String HEAD =
             """
-            | Key | Environment variable | Default | Meaning |
+            | Key | Default | Allowed | Meaning |
             |---|---|---|---|
             """;
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
         for (Key<?> key : Keys.all()) {
-            table.append("| `").append(key.name()).append("` | `").append(key.environmentName());
-            String fallback = key.fallback().isEmpty() ? "none" : "`" + key.fallback() + "`";
-            table.append("` | ").append(fallback).append(" | ").append(key.meaning());
-            table.append(" Allowed: ").append(key.allowed()).append(". |\n");
+            String fallback = key.fallback().isEmpty() ? "" : "`" + key.fallback() + "`";
+            table.append("| `%s` | %s | %s | %s |\n".formatted(key.name(), fallback, allowed(key), key.meaning()));
         }
         return table.toString();
+    }
+
+    /** Leaves out what the name, the default or the section on values already says. */
+    private static String allowed(Key<?> key) {
+        return key.allowed()
+                .replaceFirst("^a duration such as .*, from |^the path of a (file|directory)$|^true or false$", "");
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("archive")
 class ReleaseArchiveIT {
     private static final Path DOCS = Path.of("..", "docs");
-    private static final Guide METRICS = new Guide(DOCS.resolve("metrics.md"));
+    private static final Guide METRICS = new Guide(DOCS.resolve("monitoring.md"));
     private static final List<String> NAMES = List.of("a", "b", "c");
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
