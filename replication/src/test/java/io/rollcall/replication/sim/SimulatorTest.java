@@ -37,6 +37,8 @@ class SimulatorTest {
             counters.remove(ReplicationCounter.HEARD_BESIDE_HOME.label());
             // No client changes its address in this test; one in RegisterTest does.
             counters.remove(ReplicationCounter.ADDRESS_IGNORED.label());
+            // Holds have no time limit by default; RolloutHistoriesTest sets one.
+            counters.remove(ReplicationCounter.HOLD_EXPIRED.label());
             // The server counts these refusals, before they reach the replica.
             counters.remove(ReplicationCounter.REFUSED_FULL.label());
             assertThat(counters)
