@@ -50,7 +50,7 @@ final class MemberRequests implements LinkPort.Requests {
     private final DurableAnswers durable;
     private final Consumer<String> disconnected;
     private final HistoryGuard guard;
-    /** Who sent the last heartbeat or entries; null before the first one. */
+    /** The sender of the last heartbeat or entries; null before the first one. */
     private volatile @Nullable Sender lastSender;
 
     private record Sender(RaftRpcRequestProto leader, long term, boolean isAdding) {}

@@ -368,7 +368,7 @@ public final class Replica {
 
     // State of this node in the cluster
 
-    /** What this node lacks of its peers' records because its heap is too small. */
+    /** The records of peers that this node lacks because its heap is too small. */
     public Shortfall shortfall() {
         return shortfall;
     }

@@ -100,12 +100,12 @@ public final class HeapBudget {
         return Math.max(guaranteed(share), Math.min(free, percent(share.maxPercent)));
     }
 
-    /** What clients can add to a share now; negative if it exceeds its capacity. */
+    /** The bytes that clients can add to a share now; negative if it exceeds its capacity. */
     public long room(Share share) {
         return capacity(share) - used(share);
     }
 
-    /** What Eureka servers, and instances that are known already, can add to the registry. */
+    /** The bytes that Eureka servers and known instances can add to the registry. */
     public long roomWithReserve() {
         return room(Share.REGISTRY) + percent(PEER_RESERVE_PERCENT);
     }

@@ -126,7 +126,7 @@ public final class PersistentEntries {
         return size() + growth.instances();
     }
 
-    /** The estimated heap of all entries, and of what this node has proposed. */
+    /** The estimated heap of all entries, and of this node's open proposals. */
     public long bytes() {
         return changes.bytes() + growth.bytes();
     }

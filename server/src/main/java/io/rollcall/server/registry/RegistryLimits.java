@@ -23,7 +23,7 @@ public final class RegistryLimits implements Admission {
     /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
     private static final int REPETITION_BYTES = 256;
 
-    /** Part of the heap budget for tombstones of long leases: half of what is guaranteed to the registry. */
+    /** Part of the heap budget for tombstones of long leases: half of the registry's guaranteed part. */
     private static final int LONG_TOMBSTONE_PERCENT = 10;
 
     private final Replica replica;
