@@ -265,11 +265,12 @@ class PlainRegistrationsTest extends FastPathContract {
     @Test
     void a_full_registry_accepts_only_known_instances_with_and_without_the_fast_lane() throws IOException {
         for (SteeredNode node : nodes) {
-            for (int i = node.replica.size(); i < 1_000; i++) {
+            // The persistent entry db-1 counts too.
+            for (int i = node.replica.size() + 1; i < 1_000; i++) {
                 node.register("MANY", "m-" + i);
             }
         }
-        assertThat(bothWays(0, 1, PLAIN)).startsWith("HTTP/1.1 503 ").contains("Registry full");
+        assertThat(bothWays(1, 1, PLAIN)).startsWith("HTTP/1.1 503 ").contains("Registry full");
         assertThat(bothWays(1, 1, post(ALL, CHANGED, JSON))).startsWith("HTTP/1.1 204 ");
     }
 
