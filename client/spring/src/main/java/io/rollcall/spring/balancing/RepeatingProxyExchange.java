@@ -8,7 +8,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * The last step of the servlet gateway, which asks another instance if one is gone. The filters of the route run only
- * once. The gateway keeps no copy of a body, so a request is not repeated once a part of its body has been read.
+ * once.
  */
 final class RepeatingProxyExchange implements ProxyExchange {
     private final ProxyExchange single;
@@ -27,7 +27,7 @@ final class RepeatingProxyExchange implements ProxyExchange {
                 || request.getUri().getPort() != choice.instance().getPort()) {
             return single.exchange(request);
         }
-        WatchedBody body = new WatchedBody(request.getServerRequest());
+        ReplayableBody body = new ReplayableBody(request.getServerRequest());
         ServiceInstance instance = choice.instance();
         URI uri = request.getUri();
         for (int call = 1; ; call++) {
@@ -43,7 +43,7 @@ final class RepeatingProxyExchange implements ProxyExchange {
                     choice.refused().add(instance);
                 }
                 boolean again = call < FailedCall.MOST_CALLS
-                        && body.isUnread()
+                        && body.canReplay()
                         && FailedCall.mayBeRepeated(request.getMethod(), failure);
                 instance = again ? balancer.choose(choice.service(), choice.request()) : null;
                 if (instance == null) {
