@@ -20,8 +20,6 @@ import java.util.Optional;
 
 /** Reads the files that settings name, as a starting node does, and checks who else can read those with secrets. */
 record FileCheck(Config config) implements Check {
-    private static final String FILE = "file ";
-
     private static final List<Key<Optional<Path>>> SECRET = List.of(
             Keys.CLUSTER_SECRET_FILE,
             Keys.ACCESS_FILE,
@@ -31,12 +29,6 @@ record FileCheck(Config config) implements Check {
 
     @Override
     public List<Finding> run() {
-        for (Key<?> key : Keys.all()) {
-            Optional<Finding> elsewhere = findElsewhere(key);
-            if (elsewhere.isPresent()) {
-                return List.of(elsewhere.get());
-            }
-        }
         List<Finding> found = new ArrayList<>();
         open(found, () -> config.get(Keys.CLUSTER_SECRET_FILE).ifPresent(ClusterSecret::read));
         open(found, () -> config.get(Keys.ACCESS_FILE).ifPresent(AccessFile::read));
@@ -49,24 +41,6 @@ record FileCheck(Config config) implements Check {
         open(found, () -> RaftConfig.settings(config).ifPresent(settings -> checkDataDirectory(found)));
         SECRET.forEach(key -> config.get(key).ifPresent(file -> checkReaders(key, file, found)));
         return found.isEmpty() ? List.of(Finding.ok("The files that settings name can be used.")) : found;
-    }
-
-    /** Finds a relative path that is right from the folder of the configuration file, but not from here. */
-    private Optional<Finding> findElsewhere(Key<?> key) {
-        String source = config.setting(key).source();
-        if (!source.startsWith(FILE)
-                || !(config.get(key) instanceof Optional<?> value)
-                || !(value.orElse(null) instanceof Path file)
-                || Files.exists(file)) {
-            return Optional.empty();
-        }
-        Path folder = Path.of(source.substring(FILE.length())).toAbsolutePath().resolveSibling("");
-        return Files.exists(folder.resolve(file))
-                ? Optional.of(Finding.problem(
-                        key.name() + ": " + file + " is looked for in the working directory, "
-                                + Path.of("").toAbsolutePath() + ", and it is beside the configuration file.",
-                        "cd " + folder + "   (before you start the node, or this command)"))
-                : Optional.empty();
     }
 
     private static void open(List<Finding> found, Runnable reading) {

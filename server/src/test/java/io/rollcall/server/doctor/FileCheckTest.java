@@ -50,14 +50,11 @@ class FileCheckTest {
     }
 
     @Test
-    void a_file_beside_the_configuration_and_not_in_the_working_directory_is_found() throws IOException {
+    void a_file_beside_the_configuration_and_not_in_the_working_directory_is_used() throws IOException {
         secret("rw-------");
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "cluster-secret-file: cluster-secret\n");
 
-        assertProblem(
-                new FileCheck(Config.resolve(Optional.of(file), Map.of(), Map.of())),
-                "cluster-secret-file: cluster-secret is looked for in the working directory",
-                "cd " + folder + "   (before you start the node, or this command)");
+        assertNoProblem(new FileCheck(Config.resolve(Optional.of(file), Map.of(), Map.of())));
     }
 
     @Test
