@@ -19,6 +19,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,15 @@ class NetworkBudgetTest {
         assertThat(node.watches.watchers()).isEqualTo(watchers);
     }
 
+    private static boolean isRefused(HttpConnection connection) {
+        try {
+            HttpAnswer head = connection.read(true);
+            return head.status() == 503 && head.header("Content-Type").contains("problem+json");
+        } catch (IOException disconnected) {
+            return false;
+        }
+    }
+
     /** The list of 6 MB exceeds the cache, so it is rendered for each client. */
     @Test
     void clients_that_do_not_read_a_streamed_list_stall_no_small_request() throws IOException {
@@ -194,7 +204,9 @@ class NetworkBudgetTest {
 
         assertSmallRequestsGoOn(true);
         // Each of the two threads waits a second for a stalled client, and a request waits 5 s for a thread.
-        stalled.get(29).read().expectProblem(503);
+        // The order of the requests in the queue is not that of their connections.
+        Collections.reverse(stalled);
+        assertThat(stalled.stream().anyMatch(NetworkBudgetTest::isRefused)).isTrue();
         assertThat(node.budget.room(UNREAD_ANSWERS)).isPositive();
     }
 

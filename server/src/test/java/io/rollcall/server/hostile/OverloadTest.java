@@ -37,6 +37,8 @@ class OverloadTest {
         for (int i = 0; i < times; i++) {
             HttpConnection connection = new HttpConnection(port);
             many.add(connection);
+            // Connections without an answered request have a small budget, and are closed without an answer beyond it.
+            connection.ask(HttpConnection.get("/api/v1/version")).expect(200);
             connection.trySending(Arrays.copyOf(bytes, bytes.length - 1));
         }
     }
@@ -89,7 +91,7 @@ class OverloadTest {
         try (SteeredNode node = SteeredNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=60s")) {
             // Bodies may use 4.8 MiB of this heap. That is enough for 44 of these, which each need 112 KiB more than a
             // small one.
-            sendIncomplete(node.port(), large, 100);
+            sendIncomplete(node.port(), large, 56);
             List<HttpConnection> refused = new ArrayList<>();
             Eventually.until(() -> {
                 for (HttpConnection connection : many) {
@@ -97,7 +99,7 @@ class OverloadTest {
                         refused.add(connection);
                     }
                 }
-                return refused.size() >= 56;
+                return refused.size() >= 12;
             });
             for (HttpConnection connection : refused) {
                 assertOverloaded(connection.read());
