@@ -118,6 +118,9 @@ class ContractIT {
             List<String> settings = new ArrayList<>(List.of(
                     "spring.application.name=" + name,
                     "server.port=0",
+                    // At a refresh, the Netflix client of Spring Cloud 2025.1 loses the host that it has found itself.
+                    "eureka.instance.hostname=localhost",
+                    "eureka.instance.ip-address=127.0.0.1",
                     "spring.config.additional-location=" + file.toUri(),
                     "spring.cloud.config.fail-fast=true",
                     "eureka.instance.lease-renewal-interval-in-seconds=1",
