@@ -43,7 +43,8 @@ class FlagsTest {
     @Test
     void an_unknown_flag_or_a_missing_value_is_reported_with_all_flags() {
         for (String[] wrong : new String[][] {{"--writer", "1"}, {"--data-dir"}}) {
-            assertThatThrownBy(() -> read(wrong)).hasMessageContainingAll(wrong[0], "--data-dir, --jvm, --writers");
+            assertThatThrownBy(() -> read(wrong))
+                    .hasMessageContainingAll(wrong[0], "--data-dir /tmp\n  --jvm -Xmx1g -ea\n  --writers 1,16");
         }
     }
 
