@@ -30,6 +30,8 @@ class TwoNodesAsEurekaTest {
         other = new NodeBeside("other", one.serviceUrl());
         other.register(instance("second"));
         Files.writeString(peers, other.serviceUrl());
+        // A starting node answers 503 again from when it learns of its first Eureka server until it has read that one.
+        Eventually.until(() -> !one.peer().isMissingNode());
         Eventually.until(one::isReady);
         Eventually.until(other::isReady);
         Eventually.until(() -> one.has("second") && other.has("first"));
