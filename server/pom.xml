@@ -517,7 +517,7 @@
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
-                    <argument>io.rollcall.server.format.SeedCorpus</argument>
+                    <argument>io.rollcall.server.registry.format.SeedCorpus</argument>
                     <argument>${fuzz.directory}</argument>
                   </arguments>
                 </configuration>
@@ -534,7 +534,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.rollcall.server.format.RegistrationJsonFuzz</argument>
+                    <argument>--target_class=io.rollcall.server.registry.format.RegistrationJsonFuzz</argument>
                     <argument>--instrumentation_includes=io.rollcall.**:com.fasterxml.jackson.core.**</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
                     <argument>-max_len=8192</argument>
@@ -554,7 +554,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>com.code_intelligence.jazzer.Jazzer</argument>
-                    <argument>--target_class=io.rollcall.server.format.RegistrationXmlFuzz</argument>
+                    <argument>--target_class=io.rollcall.server.registry.format.RegistrationXmlFuzz</argument>
                     <argument>--instrumentation_includes=io.rollcall.**:com.ctc.wstx.**</argument>
                     <argument>-max_total_time=${fuzz.seconds}</argument>
                     <argument>-max_len=8192</argument>

@@ -1,7 +1,7 @@
 package io.rollcall.benchmarks;
 
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.view.Query;
+import io.rollcall.server.registry.view.Query;
 import org.HdrHistogram.Histogram;
 
 /**

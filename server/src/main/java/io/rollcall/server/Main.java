@@ -1,8 +1,8 @@
 package io.rollcall.server;
 
-import io.rollcall.server.command.Commands;
-import io.rollcall.server.console.Console;
-import io.rollcall.server.discovery.JdkDns;
+import io.rollcall.server.cli.Commands;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.platform.discovery.JdkDns;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;

@@ -185,24 +185,24 @@ final class ArchitectureRules {
             // Only for a benchmark.
             "io.rollcall.raft.Timeline",
             // Deadlines of connections, which Grizzly keeps by the same clock.
-            "io.rollcall.server.http.StrictCodec",
-            "io.rollcall.server.http.HttpServer",
+            "io.rollcall.server.platform.http.wire.StrictCodec",
+            "io.rollcall.server.platform.http.HttpServer",
             "io.rollcall.server.node.RegistryNode",
-            "io.rollcall.server.logging.Logging",
+            "io.rollcall.server.platform.logging.Logging",
             "io.rollcall.server.node.Membership",
             "io.rollcall.server.node.Persistence",
             "io.rollcall.server.node.EntryHealthChecks",
-            "io.rollcall.server.cluster.PeerHttpClient",
-            "io.rollcall.server.eurekapeers.EurekaReplication",
-            "io.rollcall.server.command.NodeProcess",
-            "io.rollcall.server.command.AccessCommand",
-            "io.rollcall.server.command.DemoCommand",
-            "io.rollcall.server.command.DoctorCommand",
-            "io.rollcall.server.command.InitCommand",
+            "io.rollcall.server.protocol.peers.PeerHttpClient",
+            "io.rollcall.server.protocol.eureka.servers.EurekaReplication",
+            "io.rollcall.server.cli.serve.NodeProcess",
+            "io.rollcall.server.cli.setup.AccessCommand",
+            "io.rollcall.server.cli.demo.DemoCommand",
+            "io.rollcall.server.cli.doctor.DoctorCommand",
+            "io.rollcall.server.cli.setup.InitCommand",
             "io.rollcall.server.Main");
 
     /** Creates the threads of the workers. */
-    static final String WORKERS = "io.rollcall.server.http.Workers";
+    static final String WORKERS = "io.rollcall.server.platform.http.workers.Workers";
 
     private static final DescribedPredicate<JavaAccess<?>> MAKES_A_THREAD =
             call("making a thread", "java.lang.Thread", "<init>");

@@ -91,7 +91,7 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/rollcall/server"))) {
             List<String> reading = new ArrayList<>();
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*/server/(http|api)/.*")
+                if (file.toString().matches(".*/server/(platform/http|protocol/(eureka|v1|peers))/.*")
                         && credentials.matcher(Files.readString(file)).find()) {
                     reading.add(file.getFileName().toString());
                 }
@@ -106,7 +106,7 @@ class ArchitectureTest {
     void all_modules_are_looked_at() {
         assertThat(CODE.contain("io.rollcall.client.loop.ThreadLoop")).isTrue();
         assertThat(CODE.contain("io.rollcall.replication.Replica")).isTrue();
-        assertThat(CODE.contain("io.rollcall.server.http.HttpServer")).isTrue();
+        assertThat(CODE.contain("io.rollcall.server.platform.http.HttpServer")).isTrue();
         assertThat(CODE.containPackage("io.rollcall.raft")).isTrue();
         assertThat(CODE.containPackage("io.rollcall.server.planted")).isFalse();
     }

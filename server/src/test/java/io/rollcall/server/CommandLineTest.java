@@ -2,10 +2,10 @@ package io.rollcall.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.Keys;
 import io.rollcall.server.node.RegistryNode;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;

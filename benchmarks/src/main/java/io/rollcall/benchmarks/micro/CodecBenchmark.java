@@ -8,7 +8,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.format.EurekaXml;
+import io.rollcall.server.registry.format.EurekaXml;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OutputTimeUnit;

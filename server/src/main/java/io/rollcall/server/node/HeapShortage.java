@@ -1,8 +1,8 @@
 package io.rollcall.server.node;
 
 import io.rollcall.replication.Shortfall;
-import io.rollcall.server.memory.HeapBudget;
-import io.rollcall.server.memory.Share;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

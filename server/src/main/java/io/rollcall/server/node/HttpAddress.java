@@ -1,7 +1,7 @@
 package io.rollcall.server.node;
 
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.Keys;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

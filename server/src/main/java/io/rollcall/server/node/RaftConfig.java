@@ -2,10 +2,10 @@ package io.rollcall.server.node;
 
 import io.rollcall.raft.PeerSecurity;
 import io.rollcall.raft.RaftSettings;
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.InvalidConfigException;
-import io.rollcall.server.config.Key;
-import io.rollcall.server.config.Keys;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.server.eurekapeers.EurekaReplication;
-import io.rollcall.server.http.NotReadyReason;
-import io.rollcall.server.http.NotReadyReason.Cause;
+import io.rollcall.server.platform.http.NotReadyReason;
+import io.rollcall.server.platform.http.NotReadyReason.Cause;
+import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.server.config.Config;
+import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

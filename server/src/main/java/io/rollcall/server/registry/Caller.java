@@ -1,6 +1,6 @@
 package io.rollcall.server.registry;
 
-import io.rollcall.server.access.Identity;
+import io.rollcall.server.platform.access.Identity;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.rollcall.server.registry;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.settings.ApplicationPattern;
-import io.rollcall.server.health.CheckSpec;
+import io.rollcall.server.registry.health.spec.CheckSpec;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;

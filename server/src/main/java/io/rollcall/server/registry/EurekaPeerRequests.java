@@ -1,8 +1,8 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.replication.RequestOrigin;
-import io.rollcall.server.access.Identity;
-import io.rollcall.server.access.Role;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 

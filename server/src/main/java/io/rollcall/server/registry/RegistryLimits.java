@@ -7,13 +7,13 @@ import io.rollcall.replication.RegistryFullException;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.RequestOrigin;
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.Keys;
-import io.rollcall.server.history.EventType;
-import io.rollcall.server.history.InstanceHistory;
-import io.rollcall.server.memory.HeapBudget;
-import io.rollcall.server.memory.Share;
-import io.rollcall.server.persistent.PersistentEntries;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.history.EventType;
+import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.persistent.PersistentEntries;
 
 /**
  * The limits of the registry, for ephemeral instances and persistent entries together: their number, their share of the

@@ -27,6 +27,11 @@ import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.interop.Wiretap;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.protocol.peers.ClusterSecret;
+import io.rollcall.server.protocol.peers.HttpPeerTransport;
+import io.rollcall.server.protocol.peers.PeerHttpClient;
+import io.rollcall.server.protocol.peers.Sender;
+import io.rollcall.server.protocol.peers.SigningPeer;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
@@ -51,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  * Three nodes: "n", which a test observes; "healthy", an ordinary second node; and "odd", which sends like a node but
  * answers through WireMock with whatever the test defines.
  */
-final class OddCluster implements AutoCloseable {
-    static final long DIRTY = 1_763_800_000_000L;
+public final class OddCluster implements AutoCloseable {
+    public static final long DIRTY = 1_763_800_000_000L;
 
     private final Wiretap toNode = new Wiretap(0);
     private final Wiretap toHealthy = new Wiretap(0);
@@ -60,14 +65,14 @@ final class OddCluster implements AutoCloseable {
     private final ThreadLoop loop = new ThreadLoop("odd");
     private final ExecutorService io = Executors.newFixedThreadPool(2);
     private final PeerReplicator oddReplicator;
-    final Replica odd;
-    final SigningPeer signing;
-    final WireMockServer mock;
-    final RunningNode node;
-    final RunningNode healthy;
+    public final Replica odd;
+    public final SigningPeer signing;
+    public final WireMockServer mock;
+    public final RunningNode node;
+    public final RunningNode healthy;
 
     /** @param sending wraps the odd node's transport */
-    OddCluster(Path folder, UnaryOperator<PeerTransport> sending) throws IOException {
+    public OddCluster(Path folder, UnaryOperator<PeerTransport> sending) throws IOException {
         Path secretFile = Files.writeString(folder.resolve("secret"), Sender.SECRET + "\n");
         ClusterSecret secret = ClusterSecret.of(Sender.SECRET);
         odd = new Replica(
@@ -123,12 +128,12 @@ final class OddCluster implements AutoCloseable {
                         >= 2;
     }
 
-    static JsonNode cluster(RunningNode of) {
+    public static JsonNode cluster(RunningNode of) {
         return of.json("/api/v1/cluster");
     }
 
     /** Returns the counters of node n. */
-    Map<String, Long> counters() {
+    public Map<String, Long> counters() {
         Map<String, Long> counters = new TreeMap<>();
         cluster(node)
                 .path("counters")
@@ -138,12 +143,12 @@ final class OddCluster implements AutoCloseable {
     }
 
     /** Waits until all three nodes are connected and in sync. */
-    void settle() {
+    public void settle() {
         Eventually.until("all is well", this::isWhole);
     }
 
     /** Returns the bytes exchanged by node n and the healthy node since the last call. */
-    int bytesOfThePair() {
+    public int bytesOfThePair() {
         return toNode.heardThere().length()
                 + toNode.heardBack().length()
                 + toHealthy.heardThere().length()
@@ -151,7 +156,7 @@ final class OddCluster implements AutoCloseable {
     }
 
     /** Returns node n's report about its link to the odd node. */
-    JsonNode oddLink() {
+    public JsonNode oddLink() {
         for (JsonNode peer : cluster(node).path("peers")) {
             if (peer.path("address").asText().endsWith(":" + mock.port())) {
                 return peer;
@@ -161,11 +166,11 @@ final class OddCluster implements AutoCloseable {
     }
 
     /** Returns the number of failed requests from node n to the odd node. */
-    long failures(PeerRequest.Kind kind) {
+    public long failures(PeerRequest.Kind kind) {
         return oddLink().path("traffic").path(kind.path()).path("failures").asLong();
     }
 
-    static RegisteredInstance instance(String id, long dirty, String said) {
+    public static RegisteredInstance instance(String id, long dirty, String said) {
         Instance instance = Instances.up("SHOP", id)
                 .withLease(new LeaseTerms(30, 90))
                 .withLastDirtyTimestamp(dirty)
@@ -173,41 +178,41 @@ final class OddCluster implements AutoCloseable {
         return Instances.registered(instance);
     }
 
-    static InstanceKey key(String id) {
+    public static InstanceKey key(String id) {
         return new InstanceKey("SHOP", id);
     }
 
     /** Registers an instance at the odd node, which becomes its home, and waits until node n has it. */
-    InstanceKey registerAtOdd(String id) {
+    public InstanceKey registerAtOdd(String id) {
         odd.register(instance(id, DIRTY, "first"), RequestOrigin.CLIENT);
         awaitSaid(node, id, "first");
         return key(id);
     }
 
-    InstanceKey registerAtNode(String id, long dirty, String said) {
+    public InstanceKey registerAtNode(String id, long dirty, String said) {
         node.register(instance(id, dirty, said));
         return key(id);
     }
 
-    void renewAtNode(String id) {
+    public void renewAtNode(String id) {
         node.put("/eureka/apps/SHOP/" + id).expect(200);
     }
 
-    void awaitSaid(RunningNode at, String id, String said) {
+    public void awaitSaid(RunningNode at, String id, String said) {
         Eventually.until(id + " says " + said, () -> said.equals(said(at.instance("SHOP", id))));
     }
 
-    static @Nullable String said(@Nullable LiveInstance held) {
+    public static @Nullable String said(@Nullable LiveInstance held) {
         return held == null ? null : held.encoded().instance().metadata().get("said");
     }
 
-    boolean isHome(RunningNode of, String id) {
+    public boolean isHome(RunningNode of, String id) {
         LiveInstance held = of.instance("SHOP", id);
         return held != null && held.lease().isHome();
     }
 
     /** Returns a record of the odd node. */
-    InstanceRecord oddRecord(String id) {
+    public InstanceRecord oddRecord(String id) {
         PeerAnswer.Part all = odd.protocol().part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1 << 24);
         for (RegistryRecord record : all.records()) {
             if (record instanceof InstanceRecord instance && record.key().equals(key(id))) {
@@ -218,16 +223,16 @@ final class OddCluster implements AutoCloseable {
     }
 
     /** Encodes an answer of the odd node. */
-    byte[] encoded(PeerAnswer answer) {
+    public byte[] encoded(PeerAnswer answer) {
         return PeerCodec.encode(odd.self(), 0, answer);
     }
 
     /** Drops all further messages from the odd node to node n. */
-    void muteOdd() {
+    public void muteOdd() {
         fromOdd.leadTo(0);
     }
 
-    void unmuteOdd() {
+    public void unmuteOdd() {
         fromOdd.leadTo(node.port());
     }
 
@@ -235,7 +240,7 @@ final class OddCluster implements AutoCloseable {
      * Checks that registrations at node n reach the healthy node well before any timeout. It uses the median, because
      * the machine may pause.
      */
-    void assertHealthyStaysFast() {
+    public void assertHealthyStaysFast() {
         List<Duration> took = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             String id = "fast-" + System.nanoTime();

@@ -3,9 +3,10 @@ package io.rollcall.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.http.AccessList;
 import io.rollcall.server.interop.RollcallProcess;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.Instances;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.Keys;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.http.SteeredNode;
+import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;

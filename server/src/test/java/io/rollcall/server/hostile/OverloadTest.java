@@ -2,8 +2,8 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.http.SteeredNode;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;

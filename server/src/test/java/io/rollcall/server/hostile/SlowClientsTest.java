@@ -2,8 +2,8 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.metrics.ScrapedPage;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.protocol.metrics.ScrapedPage;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;

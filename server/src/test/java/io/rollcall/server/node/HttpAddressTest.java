@@ -3,7 +3,7 @@ package io.rollcall.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.config.Config;
+import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,8 +2,8 @@ package io.rollcall.server.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.config.Config;
-import io.rollcall.server.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;

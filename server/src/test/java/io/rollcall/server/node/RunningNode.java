@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.RequestOrigin;
-import io.rollcall.server.config.Config;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.HttpTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -15,7 +15,7 @@ import java.util.function.IntSupplier;
  * libraries apart from those of the application under test.
  */
 final class ServerJar {
-    private static final String NODE = "io.rollcall.server.command.EmbeddedNode";
+    private static final String NODE = "io.rollcall.server.cli.serve.EmbeddedNode";
 
     private ServerJar() {}
 

@@ -1,5 +1,0 @@
-/** Access control: the access file, and the credentials of callers. */
-@NullMarked
-package io.rollcall.server.access;
-
-import org.jspecify.annotations.NullMarked;

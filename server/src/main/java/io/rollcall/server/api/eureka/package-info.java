@@ -1,5 +1,0 @@
-/** The API of Netflix Eureka and Spring Cloud, for unchanged clients and Eureka servers. */
-@NullMarked
-package io.rollcall.server.api.eureka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Rollcall's own API, for operators, deployment pipelines and watching clients, and the health checks. */
-@NullMarked
-package io.rollcall.server.api.v1;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,161 @@
+package io.rollcall.server.cli.cluster;
+
+import io.rollcall.raft.GroupRecovery;
+import io.rollcall.raft.Member;
+import io.rollcall.raft.StoppedMember;
+import io.rollcall.raft.StoreStatus.MemberAt;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.PasswordPrompt;
+import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.TextTable;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.files.TextFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code rollcall raft recover}: makes a new Raft group from the data of a stopped member. Asks no node. */
+final class RecoverCommand {
+    static final String NAME = "recover";
+
+    private static final String CLUSTER = "--cluster";
+    private static final String MEMBERS = "--members";
+    private static final String YES = "--yes";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
+
+    private RecoverCommand() {}
+
+    static CommandSpec spec() {
+        CommandSpec spec = Options.command(
+                NAME,
+                "The last resort if a majority of the members is lost for good: makes a new group from the data of a"
+                        + " stopped node. Writes that only the lost members had are gone.");
+        Options.exitCodes(spec, "done", "not confirmed, so nothing was changed", "the data cannot be recovered");
+        return spec.addPositional(PositionalParamSpec.builder()
+                        .index("0..*")
+                        .arity("1..*")
+                        .required(true)
+                        .paramLabel("DIR")
+                        .type(List.class)
+                        .auxiliaryTypes(Path.class)
+                        .description(
+                                "The directory with the name of the node, below its data-dir. Copies of the directories of"
+                                        + " other members may follow: the newest entries of all are kept.")
+                        .build())
+                .addOption(Options.text(
+                        CLUSTER, "NAME", "The raft.cluster of the new group. Default: the old one and the time."))
+                .addOption(Options.text(
+                        MEMBERS,
+                        "LIST",
+                        "Nodes that the new group adds by itself, once they run without old data: name@host:port, with"
+                                + " commas between. Default: none, and rollcall raft add adds them."))
+                .addOption(Options.flag(YES, "Does not ask for a confirmation."));
+    }
+
+    static int run(ParseResult parsed, Console console) {
+        List<Path> folders = parsed.matchedPositionalValue(0, List.<Path>of()).stream()
+                .map(folder -> folder.toAbsolutePath().normalize())
+                .toList();
+        List<Member> members = Keys.RAFT_MEMBERS.read(parsed.matchedOptionValue(MEMBERS, ""), "flag " + MEMBERS);
+        String time = TIME.format(console.wall().instant());
+        try (GroupRecovery recovery = GroupRecovery.open(folders)) {
+            StoppedMember member = recovery.member();
+            String cluster = Keys.RAFT_CLUSTER.read(
+                    parsed.matchedOptionValue(
+                            CLUSTER, member.cluster().replaceFirst("-\\d{8}-\\d{6}$", "") + "-" + time),
+                    "flag " + CLUSTER);
+            if (cluster.equals(member.cluster())) {
+                throw new CommandFailedException(CLUSTER + " has to differ from the name of the old group, "
+                        + member.cluster() + ": members of that one may come back");
+            }
+            Path old = member.directory().resolve("before-recovery-" + time);
+            describe(recovery, console.out());
+            console.out()
+                    .println(member.id() + " becomes the only member of a new group, " + cluster
+                            + ".\nIts old files stay in " + old + ".");
+            if (!parsed.hasMatchedOption(YES) && !isConfirmed(console)) {
+                console.err().println("rollcall: nothing was changed, because nobody typed yes");
+                return 1;
+            }
+            List<Member> invited = members.stream()
+                    .filter(one -> !one.id().equals(member.id()))
+                    .toList();
+            recovery.run(cluster, invited, old);
+            printNextSteps(recovery, cluster, invited, console.out());
+            return 0;
+        } catch (FileSystemException failed) {
+            throw new CommandFailedException(
+                    "cannot recover the group: " + failed.getFile() + ": " + TextFile.reason(failed));
+        } catch (IOException | IllegalArgumentException failed) {
+            throw new CommandFailedException("cannot recover the group: " + failed.getMessage());
+        }
+    }
+
+    private static void describe(GroupRecovery recovery, PrintWriter out) {
+        TextTable table = new TextTable("MEMBER", "ENTRIES", "LAST WRITE", "LOG", "DIRECTORY");
+        for (StoppedMember survivor : recovery.survivors()) {
+            table.add(
+                    PrintedText.of(survivor.id()),
+                    PrintedText.of(Integer.toString(survivor.state().entries().size())),
+                    PrintedText.of(lastWrite(survivor)),
+                    PrintedText.of("entry " + survivor.index() + " of term " + survivor.term()),
+                    PrintedText.of(survivor.directory().toString()));
+        }
+        table.print(out);
+        out.println();
+        StoppedMember newest = recovery.newest();
+        if (newest.applied() > newest.index()) {
+            out.println("The log of " + newest.id() + " is damaged: it had entries up to " + newest.applied() + ".");
+        }
+        Set<String> found = recovery.survivors().stream().map(StoppedMember::id).collect(Collectors.toSet());
+        String lost = recovery.others().stream()
+                .map(MemberAt::id)
+                .filter(id -> !found.contains(id))
+                .collect(Collectors.joining(", "));
+        out.println("The entries of " + newest.id() + " are kept.");
+        if (!lost.isEmpty()) {
+            out.println("Later writes that only " + lost
+                    + " had are lost. If you have a copy of such a directory, name it too.");
+        }
+    }
+
+    private static String lastWrite(StoppedMember survivor) {
+        return survivor.lastWrite()
+                .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+                .orElse("none");
+    }
+
+    private static boolean isConfirmed(Console console) {
+        console.out().print("Recover only one member, and only if the others are lost for good. Type yes to go on: ");
+        console.out().flush();
+        return PasswordPrompt.firstLine(System.in).strip().equalsIgnoreCase("yes");
+    }
+
+    private static void printNextSteps(GroupRecovery recovery, String cluster, List<Member> invited, PrintWriter out) {
+        out.println("Done. Next:");
+        out.println("1. Set raft.cluster: " + cluster + " in the settings of every node.");
+        out.println("2. Start " + recovery.member().id() + ".");
+        if (!invited.isEmpty()) {
+            out.println(
+                    "3. Start the other nodes without their old directories of persistent entries. They are added.");
+        } else if (!recovery.others().isEmpty()) {
+            out.println("3. Start each other node without its old directory of persistent entries, and add it:");
+            recovery.others()
+                    .forEach(other -> out.println("   rollcall raft add " + other.id() + "@" + other.address()));
+        }
+    }
+}

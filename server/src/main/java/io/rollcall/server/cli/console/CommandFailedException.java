@@ -1,0 +1,42 @@
+package io.rollcall.server.cli.console;
+
+/** A command failed. The message is one line: the cause, and what to do about it. */
+public final class CommandFailedException extends RuntimeException {
+    /** The exit code of a command whose request was refused, or named something unknown. */
+    public static final int REFUSED = 1;
+
+    /** The exit code of a command that could not do its work, or has a wrong argument. */
+    public static final int FAILED = 2;
+
+    private static final long serialVersionUID = 1L;
+
+    private final int exitCode;
+
+    public CommandFailedException(String message) {
+        this(message, FAILED);
+    }
+
+    private CommandFailedException(String message, int exitCode) {
+        super(message);
+        this.exitCode = exitCode;
+    }
+
+    /** Returns the failure of a command that reached a node, which refused the request or does not know a name. */
+    public static CommandFailedException refused(String message) {
+        return new CommandFailedException(message, REFUSED);
+    }
+
+    /** Returns the same failure with a longer explanation. */
+    public CommandFailedException withMessage(String message) {
+        return new CommandFailedException(message, exitCode);
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+
+    @Override
+    public String getMessage() {
+        return String.valueOf(super.getMessage());
+    }
+}

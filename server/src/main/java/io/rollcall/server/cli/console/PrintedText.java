@@ -1,0 +1,71 @@
+package io.rollcall.server.cli.console;
+
+import io.rollcall.server.platform.logging.ControlCharacters;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Help.Ansi.Style;
+
+/**
+ * Text for a terminal. It comes from users of the registry, so characters that could control the terminal are replaced.
+ *
+ * @param plain without colour
+ * @param colour used on terminals only, and never with {@code NO_COLOR}
+ */
+public record PrintedText(String plain, Optional<Style> colour) {
+    public static PrintedText of(String text) {
+        return new PrintedText(printable(text), Optional.empty());
+    }
+
+    /** Returns the words for a status that has the name {@code name} in the API. */
+    public static PrintedText status(String name) {
+        Style colour =
+                switch (name) {
+                    case "UP" -> Style.fg_green;
+                    case "DOWN" -> Style.fg_red;
+                    default -> Style.fg_yellow;
+                };
+        return new PrintedText(words(name), Optional.of(colour));
+    }
+
+    /** Returns a constant of the API, such as {@code OUT_OF_SERVICE}, in words. */
+    public static String words(String constant) {
+        return printable(constant).toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    /** Returns a time in its largest unit, such as {@code 5m}. */
+    public static String time(Duration time) {
+        if (time.toSeconds() < 120) {
+            return Math.max(0, time.toSeconds()) + "s";
+        }
+        if (time.toMinutes() < 120) {
+            return time.toMinutes() + "m";
+        }
+        return time.toHours() < 48 ? time.toHours() + "h" : time.toDays() + "d";
+    }
+
+    /** Returns a name as it is typed at a shell, in quotes if it needs them. */
+    public static String argument(String name) {
+        return name.matches("[\\w.:@%+-]+") ? name : "'" + printable(name).replace("'", "'\\''") + "'";
+    }
+
+    /** Replaces control characters, and those that change the direction of text or are invisible. */
+    public static String printable(String text) {
+        StringBuilder shown = new StringBuilder(text.length());
+        text.codePoints().forEach(c -> shown.appendCodePoint(ControlCharacters.isPrintable(c) ? c : '?'));
+        return shown.toString();
+    }
+
+    int width() {
+        return plain.codePointCount(0, plain.length());
+    }
+
+    /** Returns the text with its colour if standard output shows colours. */
+    @Override
+    public String toString() {
+        return colour.isPresent() && Ansi.AUTO.enabled()
+                ? colour.get().on() + plain + colour.get().off()
+                : plain;
+    }
+}

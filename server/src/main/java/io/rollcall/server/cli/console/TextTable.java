@@ -1,0 +1,40 @@
+package io.rollcall.server.cli.console;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Text in columns, each as wide as its longest cell. */
+public final class TextTable {
+    private static final String GAP = "  ";
+
+    private final List<List<PrintedText>> rows = new ArrayList<>();
+
+    public TextTable(String... headings) {
+        rows.add(Arrays.stream(headings).map(PrintedText::of).toList());
+    }
+
+    /** Adds a row with one cell for each heading. */
+    public void add(PrintedText... cells) {
+        rows.add(List.of(cells));
+    }
+
+    public void print(PrintWriter out) {
+        int last = rows.get(0).size() - 1;
+        int[] widths = new int[last + 1];
+        for (List<PrintedText> row : rows) {
+            for (int i = 0; i < last; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).width());
+            }
+        }
+        for (List<PrintedText> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < last; i++) {
+                PrintedText cell = row.get(i);
+                line.append(cell).append(" ".repeat(widths[i] - cell.width())).append(GAP);
+            }
+            out.println(line.append(row.get(last)).toString().stripTrailing());
+        }
+    }
+}

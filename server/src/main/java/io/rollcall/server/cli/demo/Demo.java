@@ -1,0 +1,129 @@
+package io.rollcall.server.cli.demo;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Instance;
+import io.rollcall.server.registry.Registry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fills a registry with sample services that change all the time. From time to time, a whole zone stops renewing, which
+ * shows self-preservation. The same random numbers and times produce the same events.
+ */
+public final class Demo {
+    private static final Logger log = LoggerFactory.getLogger(Demo.class);
+
+    private static final Duration STEP = Duration.ofMillis(250);
+    /** Leaves time to see the registry without failures first. */
+    private static final Duration FIRST_OUTAGE = Duration.ofSeconds(40);
+
+    private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(100);
+    /** Twice the lease of the samples, so self-preservation holds the expired instances for half of the outage. */
+    private static final Duration OUTAGE = Duration.ofSeconds(30);
+
+    public static final String HEADLINE =
+            "This is a demo: its 50 instances of 14 services are samples, and nothing is kept when it ends.";
+
+    private final Registry registry;
+    private final Loop loop;
+    private final RandomGenerator random;
+    private final InstantSource wall;
+    private final Share share;
+    private final List<String> zones;
+    private final List<SampleInstance> fleet = new ArrayList<>();
+    private long nextOutage;
+    private volatile boolean stopped;
+
+    /** The samples of one node. With three nodes, each has the instances of one zone. */
+    public record Share(int number, int nodes) {
+        public static final Share ALL = new Share(0, 1);
+
+        public static Share parse(String text) {
+            String[] parts = text.split("/", -1);
+            return new Share(Integer.parseInt(parts[0]) - 1, Integer.parseInt(parts[1]));
+        }
+
+        List<Instance> instances() {
+            List<Instance> all = SampleFleet.instances();
+            return IntStream.range(0, all.size())
+                    .filter(i -> i % nodes == number)
+                    .mapToObj(all::get)
+                    .toList();
+        }
+    }
+
+    public Demo(Registry registry, Loop loop, RandomGenerator random, InstantSource wall, Share share) {
+        this.share = share;
+        this.zones = share.instances().stream().map(Demo::zone).distinct().toList();
+        this.registry = registry;
+        this.loop = loop;
+        this.random = random;
+        this.wall = wall;
+    }
+
+    public void start() {
+        loop.execute(() -> {
+            long now = loop.nanos();
+            // Spreads the outages of the nodes over time.
+            nextOutage = now + FIRST_OUTAGE.toNanos() + BETWEEN_OUTAGES.toNanos() * share.number() / share.nodes();
+            for (Instance instance : share.instances()) {
+                fleet.add(new SampleInstance(instance, registry, random, wall, now));
+            }
+            step();
+        });
+    }
+
+    private void step() {
+        if (stopped) {
+            return;
+        }
+        try {
+            long now = loop.nanos();
+            if (now >= nextOutage) {
+                nextOutage = now + BETWEEN_OUTAGES.toNanos();
+                cutOff(zones.get(random.nextInt(zones.size())), now + OUTAGE.toNanos());
+            }
+            for (SampleInstance instance : fleet) {
+                instance.act(now);
+            }
+        } finally {
+            loop.after(STEP, this::step);
+        }
+    }
+
+    private static String zone(Instance instance) {
+        return String.valueOf(instance.metadata().get("zone"));
+    }
+
+    private void cutOff(String zone, long until) {
+        log.info("demo: {} is cut off for {} s; watch what becomes of its instances", zone, OUTAGE.toSeconds());
+        for (SampleInstance instance : fleet) {
+            if (instance.isIn(zone)) {
+                instance.silence(until);
+            }
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+    }
+
+    public static List<String> hints(String address) {
+        return List.of(
+                "",
+                "The samples renew, fail, are taken out of service, leave and come back.",
+                "  See them move:                " + address,
+                "  As a Eureka client sees them: curl -H 'Accept: application/json' " + address + "eureka/apps",
+                "  Take one out of service:      curl -X PUT '" + address
+                        + "eureka/apps/ORDERS/orders-1/status?value=OUT_OF_SERVICE'",
+                "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off: what is held, and why: curl " + address
+                        + "api/v1/protection",
+                "Ctrl-C ends it.");
+    }
+}

@@ -1,0 +1,176 @@
+package io.rollcall.server.cli.demo;
+
+import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.cli.console.Command;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.serve.GivenSettings;
+import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.WarmUp;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.v1.page.PageResource;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code rollcall demo}: runs one node with sample services in this process, or a cluster of processes. */
+public record DemoCommand(Map<String, String> environment) implements Command {
+    private static final String NODES = "--nodes";
+
+    /** Fixed, so that the sample services behave alike in every demo. */
+    private static final long SEED = 14;
+
+    /** Settings that a demo cluster chooses for each of its nodes. */
+    private static final List<Key<?>> SET_BY_CLUSTER = List.of(
+            Keys.NAME, Keys.BIND, Keys.PORT, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.RAFT_MEMBERS, Keys.DATA_DIR);
+
+    @Override
+    public CommandSpec spec() {
+        return GivenSettings.command(
+                        "demo", "Runs a node, or a cluster, with sample services that come and go.", Set.of(Keys.PORT))
+                .addOption(OptionSpec.builder(NODES)
+                        .paramLabel("NUMBER")
+                        .type(String.class)
+                        .description("Number of nodes, each in its own process: 1 to " + DemoCluster.MOST_NODES
+                                + ". Default: 1.")
+                        .build());
+    }
+
+    @Override
+    public int run(ParseResult parsed, Console console) {
+        GivenSettings settings = GivenSettings.of(parsed, environment);
+        String nodes = parsed.matchedOptionValue(NODES, "1");
+        return nodes.equals("1")
+                ? runNode(onFreePort(settings), console.out())
+                : runCluster(nodes, settings, console.out());
+    }
+
+    /** Uses the configured port. Without one, it uses the first free port of 8761 to 8763, or any free port. */
+    private static Config onFreePort(GivenSettings settings) {
+        Config config = settings.config();
+        if (!config.setting(Keys.PORT).source().equals("default")) {
+            return config;
+        }
+        try {
+            List<Integer> free = FreePorts.find(DemoCluster.PORTS);
+            int port = DemoCluster.PORTS.stream()
+                    .filter(free::contains)
+                    .findFirst()
+                    .orElse(free.get(0));
+            return port == config.get(Keys.PORT)
+                    ? config
+                    : settings.with(Keys.PORT, String.valueOf(port)).config();
+        } catch (IOException none) {
+            throw new UncheckedIOException("no port is free for the demo: " + none.getMessage(), none);
+        }
+    }
+
+    private static int runNode(Config config, PrintWriter out) {
+        RegistryNode node = NodeProcess.start(config, WarmUp.NONE);
+        Demo demo = create(node, Demo.Share.ALL);
+        String url = NodeProcess.url(config, node.port());
+        if (config.isLoopback()) {
+            awaitReady(url, out);
+        }
+        out.println(Demo.HEADLINE);
+        NodeProcess.greet(config, node.port(), out);
+        Demo.hints(url).forEach(out::println);
+        out.flush();
+        demo.start();
+        return NodeProcess.awaitExit();
+    }
+
+    private static void awaitReady(String url, PrintWriter out) {
+        try {
+            if (!new ReadinessProbe().await(url, new CountDownLatch(1))) {
+                out.println("The node is not ready yet; " + url + "health/ready says why.");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Creates the sample services of a node, and closes both when the process ends. */
+    static Demo create(RegistryNode node, Demo.Share share) {
+        System.setProperty(PageResource.DEMO, "true");
+        ThreadLoop loop = new ThreadLoop("demo");
+        Demo demo = new Demo(
+                node.registry(), loop, new SplittableRandom(SEED + share.number()), InstantSource.system(), share);
+        NodeProcess.closeAtExit(() -> {
+            demo.stop();
+            loop.close();
+            node.close();
+        });
+        return demo;
+    }
+
+    private static int runCluster(String nodes, GivenSettings settings, PrintWriter out) {
+        if (!nodes.matches("[1-" + DemoCluster.MOST_NODES + "]")) {
+            throw new InvalidConfigException(
+                    NODES + ": '" + nodes + "' is not allowed; use 1 to " + DemoCluster.MOST_NODES);
+        }
+        for (Key<?> key : SET_BY_CLUSTER) {
+            if (settings.flags().containsKey(key.name())) {
+                throw new InvalidConfigException(
+                        "--" + key.name() + " cannot go with " + NODES + " " + nodes + ": each node is given its own");
+            }
+        }
+        DemoCluster cluster =
+                new DemoCluster(Integer.parseInt(nodes), javaCommand(), arguments(settings), DemoCommand::daemon, out);
+        try {
+            cluster.start(new SecureRandom());
+            NodeProcess.closeAtExit(cluster::close);
+            cluster.awaitEnd();
+        } catch (IOException failed) {
+            cluster.close();
+            throw new UncheckedIOException("the nodes of the demo cannot be started: " + failed.getMessage(), failed);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return 0;
+    }
+
+    private static List<String> javaCommand() {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.rollcall.server.Main");
+    }
+
+    private static List<String> arguments(GivenSettings settings) {
+        List<String> arguments = new ArrayList<>();
+        if (settings.config().setting(Keys.LOG_LEVEL).source().equals("default")) {
+            arguments.addAll(List.of("--" + Keys.LOG_LEVEL.name(), "warn"));
+        }
+        Path file = settings.file();
+        if (file != null) {
+            arguments.addAll(List.of("--config", file.toString()));
+        }
+        settings.flags().forEach((name, value) -> arguments.addAll(List.of("--" + name, value)));
+        return arguments;
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "output of a node");
+        thread.setDaemon(true);
+        return thread;
+    }
+}

@@ -1,0 +1,39 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.migration.RegistryAddress;
+import io.rollcall.server.cli.migration.RegistryHttp;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * What the clock of a node shows.
+ *
+ * @param ahead of the clock of this machine, to about a second; negative if it is behind
+ */
+public record ClockReading(String node, Duration ahead) {
+    private static final int MAX_ANSWER_BYTES = 1 << 16;
+
+    /**
+     * Reads the {@code Date} header of a health probe, which needs no credentials. Blocks.
+     *
+     * @throws CommandFailedException if the node does not answer
+     */
+    public static ClockReading of(RegistryHttp http, RegistryAddress address, InstantSource wall) {
+        URI health = URI.create(address.root() + "health/live");
+        RegistryHttp.Answer answer =
+                http.await(address, http.start(http.request(address, health).build(), MAX_ANSWER_BYTES));
+        Instant here = wall.instant().truncatedTo(ChronoUnit.SECONDS);
+        try {
+            Instant there = DateTimeFormatter.RFC_1123_DATE_TIME.parse(answer.header("Date"), Instant::from);
+            return new ClockReading(address.toString(), Duration.between(here, there));
+        } catch (DateTimeException none) {
+            throw new CommandFailedException(address + " does not say what time it is: is it a Rollcall node?");
+        }
+    }
+}

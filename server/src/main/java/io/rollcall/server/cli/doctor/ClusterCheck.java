@@ -1,0 +1,68 @@
+package io.rollcall.server.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Compares what running nodes say about their cluster. */
+record ClusterCheck(List<NodeReport> nodes) implements Check {
+    @Override
+    public List<Finding> run() {
+        Set<Finding> found = new LinkedHashSet<>();
+        nodes.forEach(node -> found.addAll(node.problems()));
+        for (NodeReport one : nodes) {
+            for (NodeReport other : nodes.subList(nodes.indexOf(one) + 1, nodes.size())) {
+                compare(one, other, found);
+            }
+        }
+        return found.isEmpty()
+                ? List.of(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."))
+                : List.copyOf(found);
+    }
+
+    private static void compare(NodeReport one, NodeReport other, Set<Finding> found) {
+        if (one.name().equals(other.name())) {
+            if (one.incarnation() != other.incarnation()) {
+                found.add(Finding.problem(
+                        "The nodes at " + one.url() + " and " + other.url() + " are both called " + one.name()
+                                + ", so the older one takes no writes.",
+                        "name: " + one.name() + "-2   (at one of them)"));
+            }
+            return;
+        }
+        findUnknown(one, other, found);
+        findUnknown(other, one, found);
+        compareGroups(one, other, found);
+    }
+
+    private static void findUnknown(NodeReport one, NodeReport other, Set<Finding> found) {
+        if (!one.mayKnow(other.name())) {
+            found.add(Finding.problem(
+                    "The key peers of node " + one.name() + " does not lead to node " + other.name() + ".",
+                    one.peersWith(other.url())));
+        }
+    }
+
+    private static void compareGroups(NodeReport one, NodeReport other, Set<Finding> found) {
+        String leader = one.raft().path("leader").asText("");
+        String otherLeader = other.raft().path("leader").asText("");
+        if (!leader.isEmpty() && !otherLeader.isEmpty() && !members(one).equals(members(other))) {
+            found.add(Finding.problem(
+                    "Nodes " + one.name() + " and " + other.name()
+                            + " store persistent entries in different groups, led by " + leader + " and " + otherLeader
+                            + ".",
+                    "raft.members: " + String.join(",", members(one)) + "   (the same at both, like raft.cluster)"));
+        }
+    }
+
+    private static List<String> members(NodeReport node) {
+        List<String> members = new ArrayList<>();
+        for (JsonNode member : node.raft().path("members")) {
+            members.add(
+                    member.path("name").asText() + "@" + member.path("address").asText());
+        }
+        return members.stream().sorted().toList();
+    }
+}

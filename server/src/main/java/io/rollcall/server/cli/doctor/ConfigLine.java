@@ -1,0 +1,28 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Key;
+
+/** Writes settings as the user gives them: as an option, as an environment variable, or as a line of the file. */
+record ConfigLine(Config config) {
+    private static final String FLAG = "flag ";
+    private static final String VARIABLE = "environment variable ";
+
+    /** Returns the line that gives a key another value, followed by where that line belongs. */
+    String with(Key<?> key, String value) {
+        String source = config.setting(key).source();
+        if (source.startsWith(FLAG)) {
+            return source.substring(FLAG.length()) + " " + value;
+        }
+        if (source.startsWith(VARIABLE)) {
+            return source.substring(VARIABLE.length()) + "=" + value;
+        }
+        return key.name() + ": " + value + (source.startsWith("file ") ? "   (" + source + ")" : "");
+    }
+
+    /** Returns the line that sets a key now; with {@code FILE} if it has no value. */
+    String now(Key<?> key) {
+        String text = config.setting(key).text();
+        return with(key, text.isEmpty() ? "FILE" : text);
+    }
+}

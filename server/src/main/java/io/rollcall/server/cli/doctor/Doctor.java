@@ -1,0 +1,160 @@
+package io.rollcall.server.cli.doctor;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.migration.RegistryAddress;
+import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.AddressForm;
+import io.rollcall.server.platform.discovery.Dns;
+import io.rollcall.server.platform.discovery.JdkDns;
+import io.rollcall.server.platform.discovery.Lookup;
+import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.platform.tls.TlsFiles;
+import io.rollcall.server.protocol.eureka.servers.PeerHosts;
+import io.rollcall.server.protocol.peers.ClusterSecret;
+import io.rollcall.server.protocol.peers.PeerGreeting;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs all checks of a configuration and its cluster.
+ *
+ * @param random cryptographically secure
+ */
+public record Doctor(Config config, InstantSource wall, RandomGenerator random) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Checks what the configuration says, this machine, and the nodes that {@code peers} names. Blocks. */
+    public List<Finding> examineConfig() {
+        Dns dns = new JdkDns();
+        List<Finding> found = new ArrayList<>();
+        found.addAll(new FileCheck(config).run());
+        found.addAll(new AddressCheck(config).run());
+        found.addAll(new EffectCheck(config).run());
+        found.addAll(new PortCheck(config).run());
+        found.addAll(new NameCheck(config, dns).run());
+        found.addAll(new MemoryCheck(config, Runtime.getRuntime().maxMemory(), totalMemory()).run());
+        Set<PeerAddress> peers = peers(dns, found);
+        List<PeerAddress> selves = selves(peers);
+        List<String> ownHosts = selves.stream()
+                .map(self -> NamedHost.of(URI.create(self.address())).host())
+                .toList();
+        found.addAll(new CertificateCheck(config, wall, ownHosts).run());
+        if (!peers.isEmpty() && selves.isEmpty()) {
+            found.add(Finding.note(
+                    "peers does not name this node. That is fine as long as the lists of the other nodes do."));
+        }
+        peers.removeAll(selves);
+        found.addAll(examine(peers));
+        found.addAll(examineEurekaServers());
+        return found;
+    }
+
+    /** Compares the answers and clocks of running nodes. */
+    public List<Finding> examineNodes(List<NodeReport> nodes, List<ClockReading> clocks) {
+        List<Finding> found = new ArrayList<>(new ClusterCheck(nodes).run());
+        found.addAll(new MemberCheck(config, nodes).run());
+        found.addAll(new HeapCheck(nodes).run());
+        found.addAll(new ClockCheck(config, clocks).run());
+        return found;
+    }
+
+    private static long totalMemory() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    }
+
+    private Set<PeerAddress> peers(Dns dns, List<Finding> found) {
+        String scheme = config.get(Keys.TLS_TRUSTED_FILE).isPresent() ? "https" : "http";
+        Lookup lookup = new Lookup(dns, AddressForm.NODE, scheme);
+        Set<PeerAddress> peers = new TreeSet<>();
+        for (PeerSource source : config.get(Keys.PEERS)) {
+            try {
+                peers.addAll(lookup.peers(source));
+            } catch (IOException failed) {
+                if (NamedHost.of(source).isEmpty()) {
+                    found.add(Finding.problem(
+                            "peers: no node is known from " + source.entry() + ": " + failed.getMessage(),
+                            new ConfigLine(config).now(Keys.PEERS)));
+                }
+            }
+        }
+        return peers;
+    }
+
+    private List<PeerAddress> selves(Set<PeerAddress> peers) {
+        try {
+            PeerHosts hosts = new PeerHosts(InetAddress.getByName(config.get(Keys.BIND)));
+            hosts.lookUp(peers);
+            return peers.stream()
+                    .filter(peer -> hosts.isSelf(peer, config.get(Keys.PORT)))
+                    .toList();
+        } catch (UnknownHostException unknown) {
+            throw new InvalidConfigException("bind: '" + config.get(Keys.BIND) + "' is not known as an address");
+        }
+    }
+
+    private List<Finding> examineEurekaServers() {
+        try {
+            Optional<TrustedFile> trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
+            Set<PeerAddress> servers = new TreeSet<>();
+            for (PeerSource source : config.get(Keys.EUREKA_PEERS)) {
+                if (source instanceof PeerSource.Fixed fixed) {
+                    servers.add(fixed.address());
+                }
+            }
+            servers.removeAll(selves(servers));
+            return new EurekaServerCheck(config, List.copyOf(servers), new RegistryHttp(TIMEOUT, trusted)).run();
+        } catch (InvalidConfigException reported) {
+            return List.of();
+        }
+    }
+
+    /** Asks the other nodes, unless this one could not speak to them: {@link FileCheck} has reported that. */
+    private List<Finding> examine(Set<PeerAddress> others) {
+        TlsFiles tls;
+        Optional<ClusterSecret> secret;
+        try {
+            tls = TlsFiles.open(config);
+            secret = config.get(Keys.CLUSTER_SECRET_FILE).map(ClusterSecret::read);
+        } catch (InvalidConfigException reported) {
+            return List.of();
+        }
+        if (secret.isEmpty()) {
+            return List.of();
+        }
+        List<Finding> found = new ArrayList<>();
+        try (PeerGreeting greeting = new PeerGreeting(tls.outgoing(), secret.get(), config.get(Keys.NAME), random)) {
+            found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
+        }
+        found.addAll(new ClockCheck(config, clocks(others, RegistryHttp.withFilesOfNode(TIMEOUT, tls))).run());
+        return found;
+    }
+
+    private List<ClockReading> clocks(Set<PeerAddress> others, RegistryHttp http) {
+        List<ClockReading> clocks = new ArrayList<>(List.of(new ClockReading("this machine", Duration.ZERO)));
+        for (PeerAddress other : others) {
+            try {
+                clocks.add(ClockReading.of(http, RegistryAddress.parse(Keys.PEERS.name(), other.address()), wall));
+            } catch (CommandFailedException reported) {
+                // PeerCheck says why there is no answer.
+            }
+        }
+        return clocks;
+    }
+}

@@ -1,0 +1,60 @@
+package io.rollcall.server.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds running nodes whose heap stays full, or whose heap budget is nearly used up. Earlier releases do not report them. */
+record HeapCheck(List<NodeReport> nodes) implements Check {
+    /** Part of the heap that instances and caches may take. Above it, garbage collections slow the node down. */
+    private static final double MAX_SHARE = 0.85;
+
+    /** Part of a share of the budget from which refusals are near. The alert uses the same number. */
+    private static final double NEARLY_USED_UP = 0.8;
+
+    private static final int MIB = 1 << 20;
+
+    @Override
+    public List<Finding> run() {
+        List<Finding> found = new ArrayList<>();
+        for (NodeReport node : nodes) {
+            JsonNode heap = node.cluster().path("heap");
+            long live = heap.path("liveBytes").asLong();
+            long max = heap.path("maxBytes").asLong();
+            String share = live / MIB + " of " + max / MIB + " MiB";
+            if (live > MAX_SHARE * max) {
+                found.add(Finding.problem(
+                        "The heap of node " + node.name() + " stays full after garbage collections: " + share + ".",
+                        "ROLLCALL_JAVA_OPTS=-Xmx" + 2 * max / MIB + "m   (node " + node.name()
+                                + "; or lower its cache-mib)"));
+            } else if (max > 0) {
+                found.add(Finding.ok("The heap of node " + node.name() + " has room: " + share + " are in use."));
+            }
+            found.addAll(budget(node.name(), heap));
+        }
+        return found;
+    }
+
+    /** Checks the shares that only shrink when callers leave. */
+    private static List<Finding> budget(String node, JsonNode heap) {
+        List<Finding> found = new ArrayList<>();
+        for (Share share : List.of(Share.REGISTRY, Share.CONNECTIONS)) {
+            JsonNode report = heap.path("shares").path(share.label());
+            long used = report.path("usedBytes").asLong();
+            long capacity = report.path("capacityBytes").asLong();
+            String uses = "Node " + node + " uses " + used / MIB + " of the " + capacity / MIB
+                    + " MiB that its heap budget has for " + share.description() + ".";
+            if (used > NEARLY_USED_UP * capacity) {
+                long mib = Math.max(2 * heap.path("maxBytes").asLong() / MIB, HeapBudget.heapMibFor(used));
+                found.add(Finding.problem(
+                        uses + " Beyond that, it refuses new ones.",
+                        "ROLLCALL_JAVA_OPTS=-Xmx" + mib + "m   (node " + node + ")"));
+            } else if (capacity > 0 && share == Share.REGISTRY) {
+                found.add(Finding.ok(uses));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,84 @@
+package io.rollcall.server.cli.doctor;
+
+import io.rollcall.raft.Member;
+import io.rollcall.server.cli.demo.FreePorts;
+import io.rollcall.server.node.HttpAddress;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks whether the ports of a node are free, and otherwise names the process that listens there. */
+record PortCheck(Config config) implements Check {
+    @Override
+    public List<Finding> run() {
+        List<Finding> found = new ArrayList<>();
+        int port = config.get(Keys.PORT);
+        found.add(check(config.get(Keys.BIND), port, Keys.PORT, free -> Integer.toString(free)));
+        List<Member> members = config.get(Keys.RAFT_MEMBERS);
+        if (members.size() > 1) {
+            members.stream()
+                    .filter(member -> member.id().equals(config.get(Keys.NAME)))
+                    .forEach(self -> found.add(check(
+                            config.get(Keys.RAFT_BIND).orElse(self.host()),
+                            self.port(),
+                            Keys.RAFT_MEMBERS,
+                            free -> text(members, self, free))));
+        }
+        return found;
+    }
+
+    private interface Value {
+        String with(int port);
+    }
+
+    private Finding check(String host, int port, Key<?> key, Value value) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(host, port));
+            return Finding.ok(port == 0 ? "The node will pick a free port." : "Port " + port + " is free.");
+        } catch (IOException failed) {
+            Optional<String> wrong = key.equals(Keys.PORT) ? HttpAddress.wrongKey(config, failed) : Optional.empty();
+            if (wrong.isPresent()) {
+                return Finding.problem(wrong.get());
+            }
+            if (!(failed instanceof BindException) || !isInUse(failed)) {
+                return Finding.problem(
+                        key.name() + ": this machine cannot listen on " + host + " port " + port + " ("
+                                + failed.getMessage() + ").",
+                        new ConfigLine(config).with(Keys.RAFT_BIND, "0.0.0.0"));
+            }
+        }
+        Optional<PortOwner> owner = PortOwner.of(port);
+        String used = "Port " + port + " is in use by "
+                + owner.map(PortOwner::toString).orElse("another process");
+        return owner.filter(PortOwner::isNode).isPresent()
+                ? Finding.note(used + ". That is right if it is this node.")
+                : Finding.problem(used + ".", new ConfigLine(config).with(key, value.with(freeAfter(port))));
+    }
+
+    private static boolean isInUse(IOException failed) {
+        return String.valueOf(failed.getMessage()).contains("in use");
+    }
+
+    private static int freeAfter(int port) {
+        try {
+            return FreePorts.find(List.of(port + 1)).get(0);
+        } catch (IOException none) {
+            return port + 1;
+        }
+    }
+
+    private static String text(List<Member> members, Member changed, int port) {
+        return members.stream()
+                .map(member -> member.equals(changed) ? new Member(member.id(), member.host(), port) : member)
+                .map(member -> member.id() + "@" + member.address())
+                .collect(Collectors.joining(","));
+    }
+}

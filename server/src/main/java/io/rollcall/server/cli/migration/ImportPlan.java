@@ -1,0 +1,77 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.MalformedDocumentException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which instances to import. If both registries have an instance, the one with the later client timestamp wins:
+ * the client may already use the new registry.
+ *
+ * @param left instances that stay as the target has them, with the reason
+ */
+record ImportPlan(
+        List<RegisteredInstance> bring,
+        List<RegisteredInstance> same,
+        Map<InstanceKey, String> left,
+        Map<InstanceKey, String> refused) {
+    private static final int MAX_BYTES = 1_024 * 1_024; // default of limits.document-kib
+
+    static ImportPlan of(Snapshot source, @Nullable Snapshot target, long nowMillis) {
+        Map<InstanceKey, RegisteredInstance> there = new HashMap<>();
+        if (target != null) {
+            target.instances().forEach(instance -> there.put(instance.key(), instance));
+        }
+        ImportPlan plan =
+                new ImportPlan(new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
+        Comparison.byKey(source)
+                .values()
+                .forEach(instance -> plan.decide(instance, there.get(instance.key()), nowMillis));
+        return plan;
+    }
+
+    private static long dirty(RegisteredInstance instance) {
+        return instance.instance().lastDirtyTimestamp();
+    }
+
+    private void decide(RegisteredInstance instance, @Nullable RegisteredInstance held, long nowMillis) {
+        String refusal = refusal(instance, nowMillis);
+        if (refusal != null) {
+            refused.put(instance.key(), refusal);
+        } else if (held == null || dirty(held) < dirty(instance)) {
+            bring.add(instance);
+        } else if (dirty(held) > dirty(instance)) {
+            left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
+        } else {
+            Set<String> names = Comparison.differing(Comparison.fields(held), Comparison.fields(instance));
+            if (names.isEmpty()) {
+                same.add(instance);
+            } else {
+                left.put(instance.key(), "one of the same lastDirtyTimestamp is there that differs in " + names);
+            }
+        }
+    }
+
+    /** Lets the node's own parser read the body to be sent. Returns null if a node would accept it. */
+    private static @Nullable String refusal(RegisteredInstance instance, long nowMillis) {
+        byte[] body = EurekaJson.registration(instance);
+        if (body.length > MAX_BYTES) {
+            return "it has " + body.length + " bytes; limits.document-kib allows " + MAX_BYTES + " unless changed";
+        }
+        try {
+            EurekaJson.readRegistration(body, nowMillis).key().requireAddressable();
+            return null;
+        } catch (InvalidInstanceException | MalformedDocumentException wrong) {
+            return wrong.getMessage();
+        }
+    }
+}

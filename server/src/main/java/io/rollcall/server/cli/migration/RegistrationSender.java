@@ -1,0 +1,128 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/** Registers instances as their clients would, which works with every Eureka-compatible registry. */
+final class RegistrationSender {
+    private static final int IN_FLIGHT = 8;
+    private static final int MAX_ANSWER_BYTES = 1 << 20;
+
+    /** Attempts for each instance while the registry is busy or unreachable, and the pause between them. */
+    private static final int TRIES = 5;
+
+    private static final Duration BETWEEN_TRIES = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_PROGRESS = Duration.ofSeconds(2);
+
+    private final RegistryHttp http;
+    private final RegistryAddress address;
+    private final URI base;
+    private final Console console;
+    private final Map<InstanceKey, String> refused = new LinkedHashMap<>();
+    private int accepted;
+
+    RegistrationSender(RegistryHttp http, RegistryAddress address, URI base, Console console) {
+        this.http = http;
+        this.address = address;
+        this.base = base;
+        this.console = console;
+    }
+
+    private record InFlight(RegisteredInstance instance, CompletableFuture<HttpResponse<byte[]>> exchange) {}
+
+    Map<InstanceKey, String> all(List<RegisteredInstance> instances) {
+        Queue<InFlight> inFlight = new ArrayDeque<>();
+        long lastProgress = console.nanos().getAsLong();
+        try {
+            for (RegisteredInstance instance : instances) {
+                if (inFlight.size() == IN_FLIGHT) {
+                    complete(inFlight.remove());
+                }
+                inFlight.add(new InFlight(instance, http.start(request(instance), MAX_ANSWER_BYTES)));
+                if (console.since(lastProgress).compareTo(BETWEEN_PROGRESS) >= 0) {
+                    lastProgress = console.nanos().getAsLong();
+                    console.err().println("registered " + accepted + " of " + instances.size());
+                    console.err().flush();
+                }
+            }
+            while (!inFlight.isEmpty()) {
+                complete(inFlight.remove());
+            }
+            return refused;
+        } catch (CommandFailedException trouble) {
+            inFlight.forEach(this::countIfAccepted);
+            throw new CommandFailedException(
+                    trouble.getMessage() + ". Before that " + accepted + " of " + instances.size()
+                            + " had come over; what is there already is left as it is when this is run again");
+        }
+    }
+
+    private HttpRequest request(RegisteredInstance instance) {
+        String app =
+                URLEncoder.encode(instance.key().app(), StandardCharsets.UTF_8).replace("+", "%20");
+        return http.request(address, base.resolve("apps/" + app))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)))
+                .build();
+    }
+
+    private void complete(InFlight flight) {
+        CompletableFuture<HttpResponse<byte[]>> exchange = flight.exchange;
+        for (int attempt = 1; ; attempt++) {
+            CommandFailedException trouble;
+            try {
+                RegistryHttp.Answer answer = http.await(address, exchange);
+                if (isSettled(flight.instance, answer)) {
+                    return;
+                }
+                trouble = RegistryHttp.refused(address, answer);
+                boolean busy = answer.status() == 503 || answer.status() == 429;
+                attempt = busy ? attempt : TRIES;
+            } catch (CommandFailedException lost) {
+                trouble = lost;
+            }
+            if (attempt >= TRIES || Thread.currentThread().isInterrupted()) {
+                throw trouble;
+            }
+            console.sleep(BETWEEN_TRIES);
+            exchange = http.start(request(flight.instance), MAX_ANSWER_BYTES);
+        }
+    }
+
+    /** Returns false if the answer says nothing about this instance. */
+    private boolean isSettled(RegisteredInstance instance, RegistryHttp.Answer answer) {
+        switch (answer.status()) {
+            case 204 -> accepted++;
+            case 400, 409, 413, 422 ->
+                refused.put(instance.key(), "refused with " + answer.status() + answer.bodyExcerpt());
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Counts a request that was in flight when another one finally failed. */
+    private void countIfAccepted(InFlight flight) {
+        try {
+            accepted += http.await(address, flight.exchange).status() == 204 ? 1 : 0;
+        } catch (CommandFailedException failed) {
+            console.err().println("not registered: " + flight.instance.key() + ": " + failed.getMessage());
+        }
+    }
+}

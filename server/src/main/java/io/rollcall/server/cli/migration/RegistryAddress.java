@@ -1,0 +1,80 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.ServerAddress;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.discovery.UnderscoredUrl;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** A registry's URL as the user typed it, with or without {@code /eureka/}. Credentials are never printed. */
+public record RegistryAddress(URI typed, Optional<String> authorization) {
+    /** Parses the URL of the option {@code what}. No message contains a part that could be a password. */
+    public static RegistryAddress parse(String what, String text) {
+        try {
+            URI url = new URI(UnderscoredUrl.resolved(text.strip()));
+            ServerAddress server = ServerAddress.of(url, "");
+            URI base = server.base();
+            // URLs copied from a browser often end with apps/.
+            return new RegistryAddress(
+                    base.getPath().endsWith("/apps/") ? base.resolve("..") : base,
+                    Optional.ofNullable(server.authorization()));
+        } catch (UnknownHostException unknown) {
+            throw new CommandFailedException(
+                    "the host of " + what + ", " + unknown.getMessage() + ", is not known: is its name right?");
+        } catch (URISyntaxException broken) {
+            throw wrong(
+                    what,
+                    "cannot be read (" + broken.getReason() + "); odd characters in a password are written as %xx");
+        } catch (IllegalArgumentException broken) {
+            throw wrong(what, "is not one of a registry: " + broken.getMessage());
+        }
+    }
+
+    /** Adds credentials of the form {@code user:password}, unless the URL has its own. */
+    public RegistryAddress orWith(Optional<String> credentials) {
+        return new RegistryAddress(typed, authorization.or(() -> credentials.map(CredentialsFile::basic)));
+    }
+
+    private static CommandFailedException wrong(String what, String why) {
+        return new CommandFailedException(
+                "the URL of " + what + " " + why + "; use one such as http://127.0.0.1:8761/eureka/");
+    }
+
+    /** Where {@code apps} may be: below {@code eureka/} at Spring's servers, {@code eureka/v2/} at Netflix's. */
+    List<URI> bases() {
+        String path = typed.getPath();
+        return path.endsWith("/eureka/") || path.endsWith("/v2/")
+                ? List.of(typed, typed.resolve("v2/"))
+                : List.of(typed.resolve("eureka/"), typed, typed.resolve("eureka/v2/"));
+    }
+
+    /** Returns the root of Rollcall's own API: the URL without the suffix for Eureka clients. */
+    public URI root() {
+        return typed.resolve(typed.getRawPath().replaceFirst("/(eureka/v2|eureka|v2)/$", "/"));
+    }
+
+    /** Returns the URL with which Eureka clients call this registry. It contains the credentials, so never print it. */
+    public URI serviceUrl() {
+        String user = authorization
+                .map(basic -> new String(
+                        Base64.getDecoder().decode(basic.replaceFirst("^Basic ", "")), StandardCharsets.UTF_8))
+                .orElse(null);
+        URI url = root().resolve("eureka/");
+        try {
+            return new URI(url.getScheme(), user, url.getHost(), url.getPort(), url.getPath(), null, null);
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException("the parts of a URL make no URL", impossible);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return authorization.isPresent() ? typed.toString().replaceFirst("//", "//***@") : typed.toString();
+    }
+}

@@ -1,0 +1,171 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.LimitedBody;
+import io.rollcall.client.wire.LimitedInputStream;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.tls.TlsFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** HTTP client of the commands. Limits time and size, and explains errors to the user. */
+public final class RegistryHttp {
+    /** Size limit of an answer as transferred. A million instances take about 60 MB with gzip. */
+    static final int MAX_BYTES = 512 << 20;
+
+    /** Size limit of an answer after decompression. A million instances take about 1.5 GB. */
+    private static final long MAX_UNPACKED_BYTES = 4L << 30;
+
+    private static final Duration CONNECT = Duration.ofSeconds(5);
+
+    private final HttpClient client;
+    private final Duration within;
+
+    /**
+     * @param within timeout for a complete answer
+     * @param trusted authorities that may sign the certificates of https servers; empty for those of Java
+     */
+    public RegistryHttp(Duration within, Optional<TrustedFile> trusted) {
+        this(trusted.map(TrustedFile::context), within);
+    }
+
+    /** Returns a client that accepts the same certificates as a node with these files. */
+    public static RegistryHttp withFilesOfNode(Duration within, TlsFiles files) {
+        return new RegistryHttp(files.outgoing(), within);
+    }
+
+    private RegistryHttp(Optional<SSLContext> tls, Duration within) {
+        this.within = within;
+        HttpClient.Builder settings = HttpClient.newBuilder()
+                // The proxy of the JVM is meant for traffic that leaves the network.
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(CONNECT);
+        tls.ifPresent(settings::sslContext);
+        this.client = settings.build();
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
+    public record Answer(int status, HttpHeaders headers, byte[] body) {
+        public String header(String name) {
+            return headers.firstValue(name).orElse("");
+        }
+
+        /** Returns the start of the body, to end an error message with. HTML pages are left out. */
+        String bodyExcerpt() {
+            String text = new String(body, StandardCharsets.UTF_8).strip();
+            return text.isEmpty() || header("Content-Type").contains("html") ? "" : ": " + Excerpt.of(text, 300);
+        }
+
+        InputStream unpacked() throws IOException {
+            InputStream raw = new ByteArrayInputStream(body);
+            return switch (header("Content-Encoding")) {
+                case "", "identity" -> raw;
+                case "gzip", "x-gzip" -> new LimitedInputStream(new GZIPInputStream(raw, 1 << 16), MAX_UNPACKED_BYTES);
+                default -> throw new IOException("it is packed in a way that was not asked for");
+            };
+        }
+    }
+
+    /** Begins a request with the credentials of the address. */
+    public HttpRequest.Builder request(RegistryAddress address, URI uri) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(within);
+        address.authorization().ifPresent(value -> request.header("Authorization", value));
+        return request;
+    }
+
+    public CompletableFuture<HttpResponse<byte[]>> start(HttpRequest request, int mostBytes) {
+        return client.sendAsync(request, head -> new LimitedBody(head, mostBytes));
+    }
+
+    /**
+     * Waits for an answer.
+     *
+     * @throws CommandFailedException if there is no complete answer in time; the message says what to do
+     */
+    public Answer await(RegistryAddress address, CompletableFuture<HttpResponse<byte[]>> exchange) {
+        try {
+            // The timeout of the request covers only the response head; this one covers the body as well.
+            HttpResponse<byte[]> response = exchange.get(within.toMillis(), TimeUnit.MILLISECONDS);
+            return new Answer(response.statusCode(), response.headers(), response.body());
+        } catch (TimeoutException late) {
+            exchange.cancel(true);
+            throw new CommandFailedException(
+                    address + " has not answered to the end within " + within.toSeconds() + " s");
+        } catch (ExecutionException failed) {
+            throw new CommandFailedException(
+                    unreachable(address, failed.getCause() == null ? failed : failed.getCause()));
+        } catch (InterruptedException stopped) {
+            exchange.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new CommandFailedException("told to stop");
+        }
+    }
+
+    private static String unreachable(RegistryAddress address, Throwable cause) {
+        for (@Nullable Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof UnresolvedAddressException) {
+                return "the host of " + address + " is not known: is its name right?";
+            }
+        }
+        if (cause instanceof HttpConnectTimeoutException) {
+            return "cannot connect to " + address + " within " + CONNECT.toSeconds()
+                    + " s: is its host up, and no firewall between?";
+        }
+        if (cause instanceof ConnectException) {
+            return "cannot connect to " + address + ": does it run, and is its port right?";
+        }
+        if (cause instanceof SSLException) {
+            String why = TlsFailure.explain(cause);
+            return "cannot speak TLS with " + address + ": " + why
+                    + (why.endsWith("?") ? "" : ". --trusted-file names the CA of your own certificates");
+        }
+        return address + " gives no whole answer: "
+                + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage());
+    }
+
+    static CommandFailedException refused(RegistryAddress address, Answer answer) {
+        int status = answer.status();
+        String why =
+                switch (status) {
+                    case 401, 403 ->
+                        address.authorization().isPresent()
+                                ? "does not take this name and password (" + status + ")"
+                                : "asks who you are (" + status + "): put name and password into the URL, as in "
+                                        + address.typed().getScheme()
+                                        + "://name:password@host:8761/eureka/, or into a --credentials-file";
+                    case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
+                    case 406 -> "has no JSON (406), and this program reads nothing else";
+                    default ->
+                        status / 100 == 3
+                                ? "redirects (" + status + "), which is not followed: give the URL of the server itself"
+                                : status / 100 == 5
+                                        ? "failed (" + status + "): its log says why"
+                                        : "answers " + status + ": is it the URL that Eureka clients are given?";
+                };
+        return new CommandFailedException(address + " " + why + (status == 503 ? answer.bodyExcerpt() : ""));
+    }
+}

@@ -1,0 +1,196 @@
+package io.rollcall.server.cli.migration;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.cli.console.Console;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code rollcall import}: copies the instances of one registry to another. Each imported instance gets one lease, as
+ * after any registration. It stays if its client renews it at the new registry.
+ */
+public final class RegistryImport {
+    /** Exit code: all instances were imported or already present; in a dry run: would be. */
+    static final int DONE = 0;
+
+    /** Exit code: at least one instance was not imported, or would not be. */
+    static final int INCOMPLETE = 1;
+
+    private static final int MAX_LINES = 10_000;
+    private static final int MAX_NAME_LENGTH = 120;
+
+    private final RegistryHttp http;
+    private final SnapshotReader reader;
+    private final Console console;
+    private final boolean json;
+    private final PrintWriter out;
+
+    /** @param json whether to print one JSON document instead of lines */
+    public RegistryImport(RegistryHttp http, Console console, boolean json) {
+        this.http = http;
+        this.reader = new SnapshotReader(http);
+        this.console = console;
+        this.json = json;
+        this.out = json ? new PrintWriter(Writer.nullWriter()) : console.out();
+    }
+
+    /** Dry run: prints what an import would do, and changes nothing. */
+    public int dryRun(RegistryAddress from, Optional<RegistryAddress> to) {
+        Snapshot source = reader.read(from);
+        ImportPlan plan = plan(source, to.map(reader::read).orElse(null));
+        lines(plan.bring().stream().map(RegistryImport::line).toList());
+        odd(source);
+        exceptions(source, plan, plan.refused());
+        out.println("A dry run: nothing was changed. "
+                + Snapshot.counted(plan.bring().size(), "instance")
+                + " would come over, " + plan.same().size() + " are there alike, "
+                + plan.left().size() + " would be left, "
+                + (plan.refused().size() + source.unusable().size()) + " cannot come.");
+        document(source, plan, plan.refused(), true);
+        return code(source, plan.refused());
+    }
+
+    public int run(RegistryAddress from, RegistryAddress to) {
+        Snapshot source = reader.read(from);
+        Snapshot target = reader.read(to);
+        ImportPlan plan = plan(source, target);
+        odd(source);
+        out.flush();
+        Map<InstanceKey, String> refused = new LinkedHashMap<>(plan.refused());
+        Map<InstanceKey, String> byTarget = new RegistrationSender(http, to, target.base(), console).all(plan.bring());
+        refused.putAll(byTarget);
+        refused.putAll(missing(reader.read(to), plan.bring(), byTarget.keySet()));
+        exceptions(source, plan, refused);
+        int came = plan.bring().size() + plan.refused().size() - refused.size();
+        out.println(Snapshot.counted(came, "instance") + " came over, "
+                + plan.same().size() + " were there alike, "
+                + plan.left().size() + " were left, "
+                + (refused.size() + source.unusable().size())
+                + " did not come.");
+        if (came > 0) {
+            out.println("Each lives for one lease now, " + leases(plan.bring())
+                    + ", unless its client comes to this registry, or the node hears of it from --eureka-peers.");
+        }
+        document(source, plan, refused, false);
+        return code(source, refused);
+    }
+
+    private void document(Snapshot source, ImportPlan plan, Map<InstanceKey, String> refused, boolean dryRun) {
+        if (!json) {
+            return;
+        }
+        ObjectNode document = new ObjectMapper().createObjectNode();
+        document.put("dryRun", dryRun);
+        ArrayNode imported = document.putArray("imported");
+        plan.bring().stream()
+                .map(RegisteredInstance::key)
+                .filter(key -> !refused.containsKey(key))
+                .forEach(key -> imported.addObject().put("app", key.app()).put("id", key.id()));
+        document.put("alike", plan.same().size());
+        named(document.putArray("left"), plan.left());
+        ArrayNode notImported = named(document.putArray("notImported"), refused);
+        source.unusable().forEach(unusable -> notImported
+                .addObject()
+                .put("app", unusable.app())
+                .put("id", unusable.id())
+                .put("why", unusable.reason()));
+        console.out().println(document.toPrettyString());
+    }
+
+    private static ArrayNode named(ArrayNode instances, Map<InstanceKey, String> reasons) {
+        reasons.forEach((key, why) ->
+                instances.addObject().put("app", key.app()).put("id", key.id()).put("why", why));
+        return instances;
+    }
+
+    private ImportPlan plan(Snapshot source, @Nullable Snapshot target) {
+        out.println("from: " + source.base() + " has " + source.size());
+        if (target != null) {
+            out.println("to:   " + target.base() + " has " + target.size());
+        }
+        return ImportPlan.of(source, target, console.wall().millis());
+    }
+
+    private static Map<InstanceKey, String> missing(
+            Snapshot after, List<RegisteredInstance> brought, Set<InstanceKey> refused) {
+        Set<InstanceKey> there = Comparison.byKey(after).keySet();
+        Map<InstanceKey, String> missing = new LinkedHashMap<>();
+        for (RegisteredInstance instance : brought) {
+            if (!there.contains(instance.key()) && !refused.contains(instance.key())) {
+                missing.put(
+                        instance.key(),
+                        "it was taken, and is not there now: cancelled meanwhile, or its lease of "
+                                + instance.instance().lease().durationSeconds() + " s is over");
+            }
+        }
+        return missing;
+    }
+
+    private static String leases(List<RegisteredInstance> brought) {
+        IntSummaryStatistics seconds = brought.stream()
+                .mapToInt(instance -> instance.instance().lease().durationSeconds())
+                .summaryStatistics();
+        return (seconds.getMin() == seconds.getMax() ? "" : seconds.getMin() + " to ") + seconds.getMax() + " s";
+    }
+
+    private static int code(Snapshot source, Map<InstanceKey, String> refused) {
+        return refused.isEmpty() && source.unusable().isEmpty() ? DONE : INCOMPLETE;
+    }
+
+    private static String line(RegisteredInstance shown) {
+        Instance instance = shown.instance();
+        InstanceStatus override = shown.registration().overriddenStatus();
+        return "  " + name(instance.key()) + "  " + instance.status()
+                + (override == InstanceStatus.UNKNOWN ? "" : " (override " + override + ")") + "  "
+                + HostAndPort.join(
+                        Excerpt.of(instance.hostName(), MAX_NAME_LENGTH),
+                        instance.port().number()) + "  lease "
+                + instance.lease().durationSeconds() + " s";
+    }
+
+    private static String name(InstanceKey key) {
+        return Excerpt.of(key.toString(), MAX_NAME_LENGTH);
+    }
+
+    private void odd(Snapshot source) {
+        lines(InstanceWarnings.of(source.instances(), console.wall().instant()).stream()
+                .map(oddity -> "odd: " + name(oddity.key()) + ": " + oddity.what())
+                .toList());
+    }
+
+    private void exceptions(Snapshot source, ImportPlan plan, Map<InstanceKey, String> refused) {
+        lines(named("left: ", plan.left()));
+        lines(named("not taken: ", refused));
+        lines(source.unusable().stream()
+                .map(unusable -> "cannot be read: " + unusable.app() + "/" + unusable.id() + ": " + unusable.reason())
+                .toList());
+    }
+
+    private static List<String> named(String kind, Map<InstanceKey, String> reasons) {
+        return reasons.entrySet().stream()
+                .map(entry -> kind + name(entry.getKey()) + ": " + entry.getValue())
+                .toList();
+    }
+
+    private void lines(List<String> lines) {
+        lines.stream().limit(MAX_LINES).forEach(out::println);
+        if (lines.size() > MAX_LINES) {
+            out.println("... and " + (lines.size() - MAX_LINES) + " more of these");
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.model.Application;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.UnusableInstance;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+
+/** The content of a registry. The URL at which it answered ends with a slash and has no credentials. */
+record Snapshot(URI base, List<Application> applications, List<UnusableInstance> unusable) {
+    List<RegisteredInstance> instances() {
+        return applications.stream()
+                .flatMap(application -> application.instances().stream())
+                .toList();
+    }
+
+    String size() {
+        return counted(instances().size(), "instance") + " of " + counted(applications.size(), "application");
+    }
+
+    static String counted(long count, String what) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, what, count == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,76 @@
+package io.rollcall.server.cli.migration;
+
+import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.UnusableInstance;
+import io.rollcall.server.cli.console.CommandFailedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a registry as Eureka clients do. Tries the usual paths below the given URL. */
+final class SnapshotReader {
+    private final RegistryHttp http;
+
+    SnapshotReader(RegistryHttp http) {
+        this.http = http;
+    }
+
+    Snapshot read(RegistryAddress address) {
+        @Nullable String first = null;
+        for (URI base : address.bases()) {
+            RegistryHttp.Answer answer = http.await(address, http.start(apps(address, base), RegistryHttp.MAX_BYTES));
+            if (answer.status() == 404) {
+                continue;
+            }
+            if (answer.status() != 200) {
+                throw RegistryHttp.refused(address, answer);
+            }
+            try {
+                return snapshot(base, answer);
+            } catch (IOException noRegistry) {
+                // A registry may be at another path.
+                first = first == null ? noRegistry.getMessage() : first;
+            }
+        }
+        if (first != null) {
+            throw new CommandFailedException(first);
+        }
+        throw new CommandFailedException("there is no registry at " + address + ": nothing is found (404) at any of "
+                + address.bases().stream().map(base -> base.getPath() + "apps").toList()
+                + "; give the URL that Eureka clients are given");
+    }
+
+    private HttpRequest apps(RegistryAddress address, URI base) {
+        return http.request(address, base.resolve("apps"))
+                .header("Accept", "application/json")
+                .header("Accept-Encoding", "gzip")
+                .build();
+    }
+
+    private static Snapshot snapshot(URI base, RegistryHttp.Answer answer) throws IOException {
+        String type = answer.header("Content-Type").toLowerCase(Locale.ROOT);
+        if (!type.contains("json")) {
+            throw new IOException("what answers at " + base + "apps is no registry: it sends "
+                    + (type.isEmpty() ? "no type of content" : type)
+                    + " where a Eureka server sends JSON; give the URL that Eureka clients are given");
+        }
+        List<UnusableInstance> unusable = new ArrayList<>();
+        try (InputStream json = answer.unpacked()) {
+            Applications applications = EurekaJson.readApplications(json, unusable::add);
+            return new Snapshot(base, applications.applications(), unusable);
+        } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
+            throw new IOException(
+                    "the answer of " + base + "apps is not the list of a registry, or was cut off on its way: "
+                            + broken.getMessage() + "; try again, and look at what stands between",
+                    broken);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.rollcall.server.cli.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.PrintedText;
+import java.time.Duration;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Requests about the instance that the arguments {@code APP ID} name. */
+public record InstanceClient(NodeClient node, InstanceKey key) {
+    public static CommandSpec addOptions(CommandSpec spec) {
+        return NodeClient.addOptions(spec)
+                .addPositional(Options.argument(0, "APP", "Name of the application, in any letter case."))
+                .addPositional(Options.argument(1, "ID", "Id of the instance, as rollcall ls APP shows it."));
+    }
+
+    /** @param within timeout for an answer of one node */
+    public static InstanceClient of(ParseResult parsed, Duration within) {
+        InstanceKey key = key(parsed.matchedPositionalValue(0, ""), parsed.matchedPositionalValue(1, ""));
+        return new InstanceClient(NodeClient.of(parsed, within), key);
+    }
+
+    /** Checks the names, because a wrong one would change the path of a request. */
+    public static InstanceKey key(String app, String id) {
+        try {
+            return new InstanceKey(app, id).requireAddressable();
+        } catch (InvalidInstanceException wrong) {
+            throw new CommandFailedException("no instance can have this name: " + wrong.getMessage());
+        }
+    }
+
+    public boolean isKnown() {
+        return node.find("GET", path()).isPresent();
+    }
+
+    public String path() {
+        return "instances/" + NodeClient.path(key.app(), key.id());
+    }
+
+    /** Returns the name of an application in upper case, after the same check. */
+    public static String app(String name) {
+        return key(name, "any").app();
+    }
+
+    /**
+     * Sends a request about the instance.
+     *
+     * @param more what follows the instance in the path; may be empty
+     * @throws CommandFailedException if it is refused, or the instance is not known
+     */
+    public JsonNode ask(String method, String more) {
+        return node.find(method, path() + more).orElseThrow(() -> new KnownNames(node).unknownInstance(key));
+    }
+
+    /** Removes the override at once. Without a status, the instance would be unknown until it registers again. */
+    public void clearOverride(String status) {
+        node.askEureka(
+                "DELETE", "apps/" + NodeClient.path(key.app(), key.id()) + "/status?value=" + NodeClient.path(status));
+    }
+
+    /** The name of the instance in messages. */
+    public String name() {
+        return PrintedText.printable(key.app() + " " + key.id());
+    }
+}

@@ -1,0 +1,113 @@
+package io.rollcall.server.cli.remote;
+
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.migration.RegistryAddress;
+import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * How a command reaches nodes that ask who calls, and whose certificates Java does not know.
+ *
+ * @param areCredentialsTyped whether the option names the credentials, and not the environment variable
+ */
+public record NodeAccess(
+        Optional<Path> trustedPath,
+        Optional<TrustedFile> trusted,
+        Optional<String> credentials,
+        boolean areCredentialsTyped) {
+    private static final CommandVariable TRUSTED = CommandVariable.TRUSTED_FILE;
+    private static final CommandVariable CREDENTIALS = CommandVariable.CREDENTIALS_FILE;
+
+    public static CommandSpec addOptions(CommandSpec spec) {
+        return spec.addOption(Options.text(
+                        TRUSTED.option(),
+                        "FILE",
+                        "Certificate (PEM) of the CA behind https URLs. Default: " + TRUSTED.variable()
+                                + ", or those of Java."))
+                .addOption(Options.text(
+                        CREDENTIALS.option(),
+                        "FILE",
+                        "File with one line name:password, for each URL that has none. Default: "
+                                + CREDENTIALS.variable() + "."));
+    }
+
+    public static NodeAccess of(ParseResult parsed) {
+        Optional<Options.Given> trusted = Options.given(parsed, TRUSTED);
+        return new NodeAccess(
+                trusted.map(file -> Path.of(file.value())),
+                trusted.map(NodeAccess::open),
+                Options.given(parsed, CREDENTIALS)
+                        .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
+                parsed.hasMatchedOption(CREDENTIALS.option()));
+    }
+
+    private static TrustedFile open(Options.Given file) {
+        try {
+            return TrustedFile.open(Path.of(file.value()));
+        } catch (UnusableFileException unusable) {
+            throw new InvalidConfigException(file.source() + ": " + unusable.getMessage());
+        }
+    }
+
+    public RegistryHttp http(Duration within) {
+        return new RegistryHttp(within, trusted);
+    }
+
+    /** Parses the URL of the option or argument {@code what}. */
+    public RegistryAddress address(String what, String url) {
+        return RegistryAddress.parse(what, url).orWith(credentials);
+    }
+
+    /** Parses the URLs of nodes, which have commas between them and may lack the scheme. Returns at least one. */
+    List<RegistryAddress> nodes(String what, String urls) {
+        List<RegistryAddress> addresses = Arrays.stream(urls.split(",", -1))
+                .filter(url -> !url.isBlank())
+                .map(url -> address(what, withScheme(url.strip())))
+                .toList();
+        if (addresses.isEmpty()) {
+            throw new CommandFailedException(what + " names no node; use a URL such as " + NodeClient.LOCAL_NODE);
+        }
+        return addresses;
+    }
+
+    /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */
+    public List<RegistryAddress> ownNodes(Map<String, String> environment) {
+        return CommandVariable.AT
+                .in(environment)
+                .map(urls -> nodes(CommandVariable.AT.variable(), urls))
+                .orElse(List.of());
+    }
+
+    /** Parses the URL of a registry that may be foreign. Only {@link #ownNodes} get credentials from variables. */
+    public RegistryAddress anyRegistry(String what, String url, Map<String, String> environment) {
+        if (areCredentialsTyped) {
+            return address(what, url);
+        }
+        RegistryAddress typed = RegistryAddress.parse(what, url);
+        return new RegistryAddress(typed.typed(), typed.authorization().or(() -> ownNodes(environment).stream()
+                .filter(own -> own.root().equals(typed.root()))
+                .findFirst()
+                .flatMap(RegistryAddress::authorization)));
+    }
+
+    /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */
+    private String withScheme(String url) {
+        if (url.contains("://") || url.contains("@")) {
+            return url;
+        }
+        return (credentials.isPresent() || trustedPath.isPresent() ? "https://" : "http://") + url;
+    }
+}

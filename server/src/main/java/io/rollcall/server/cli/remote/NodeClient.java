@@ -1,0 +1,248 @@
+package io.rollcall.server.cli.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.doctor.ClockReading;
+import io.rollcall.server.cli.migration.RegistryAddress;
+import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.platform.config.CommandVariable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Calls Rollcall's own API at the first node of {@code --at} that answers. */
+public final class NodeClient {
+    /** The node that commands address by default. */
+    public static final String LOCAL_NODE = "http://127.0.0.1:8761";
+
+    public static final String AT = CommandVariable.AT.option();
+    public static final String JSON = "--json";
+
+    /** For requests that a node answers at once. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final String API = "api/v1/";
+    private static final int MAX_DETAIL_LENGTH = 300;
+
+    /** An application with 100,000 instances takes about 50 MB. */
+    private static final int MAX_ANSWER_BYTES = 256 << 20;
+
+    private final NodeAccess access;
+    private final RegistryHttp http;
+    private final List<RegistryAddress> addresses;
+
+    private NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses) {
+        this.access = access;
+        this.http = http;
+        this.addresses = addresses;
+    }
+
+    /** Adds the options and exit codes that all commands share that ask a node and print the answer. */
+    public static CommandSpec addOptions(CommandSpec spec) {
+        return addAddressOptions(spec).addOption(json());
+    }
+
+    public static OptionSpec json() {
+        return Options.flag(JSON, "Prints JSON and nothing else.");
+    }
+
+    /** Adds the options that say which node to ask, and how. */
+    public static CommandSpec addAddressOptions(CommandSpec spec) {
+        Options.exitCodes(spec, "done", "refused, or not found", "no node can be asked, or an argument is wrong");
+        spec.addOption(Options.text(
+                AT,
+                "URL",
+                "A node. Of several, with commas between, the first that answers is asked.%nDefault: "
+                        + CommandVariable.AT.variable() + ", or " + LOCAL_NODE));
+        return NodeAccess.addOptions(spec);
+    }
+
+    /** @param within timeout for an answer of one node */
+    public static NodeClient of(ParseResult parsed, Duration within) {
+        NodeAccess access = NodeAccess.of(parsed);
+        Options.Given at = Options.given(parsed, CommandVariable.AT).orElse(new Options.Given(AT, LOCAL_NODE));
+        return new NodeClient(access, access.http(within), access.nodes(at.source(), at.value()));
+    }
+
+    /** Joins names to a path, each of them encoded. */
+    public static String path(String... names) {
+        return Arrays.stream(names)
+                .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20"))
+                .collect(Collectors.joining("/"));
+    }
+
+    /** Returns a client for each node, to compare their answers. */
+    public List<NodeClient> each() {
+        return addresses.stream()
+                .map(address -> new NodeClient(access, http, List.of(address)))
+                .toList();
+    }
+
+    /** Reads the clock of the first node. */
+    public ClockReading clock(InstantSource wall) {
+        return ClockReading.of(http, addresses.get(0), wall);
+    }
+
+    /** Returns settings for a client of these nodes. */
+    public ClientSettings.Builder clientSettings() {
+        ClientSettings.Builder settings = ClientSettings.builder()
+                .servers(addresses.stream().map(RegistryAddress::serviceUrl).toList());
+        access.trustedPath().ifPresent(settings::trust);
+        return settings;
+    }
+
+    /** Returns the address of this machine from which it reaches the first node. Sends nothing. */
+    public InetAddress ownAddress() {
+        URI first = addresses.get(0).root();
+        try (DatagramSocket socket = new DatagramSocket()) {
+            socket.connect(InetAddress.getByName(first.getHost()), first.getPort() > 0 ? first.getPort() : 80);
+            return socket.getLocalAddress();
+        } catch (IOException | UncheckedIOException unreachable) {
+            throw new CommandFailedException("cannot find out the address of this machine, because it does not reach "
+                    + addresses.get(0) + "; name it with --host");
+        }
+    }
+
+    /**
+     * Returns the answer to a request, which is missing if it has no content.
+     *
+     * @param path below {@code /api/v1/}
+     * @throws CommandFailedException if the node refuses the request, or none can be asked
+     */
+    public JsonNode ask(String method, String path) {
+        return orRefused(send(method, API + path));
+    }
+
+    /** Same as {@link #ask}, for a path below {@code /eureka/}. */
+    JsonNode askEureka(String method, String path) {
+        return orRefused(send(method, "eureka/" + path));
+    }
+
+    private static JsonNode orRefused(Answer answer) {
+        if (answer.status == 404) {
+            throw CommandFailedException.refused(answer.detail());
+        }
+        return answer.json;
+    }
+
+    /** Same as {@link #ask}, but returns nothing if the node does not know what the path names. */
+    public Optional<JsonNode> find(String method, String path) {
+        Answer answer = send(method, API + path);
+        return answer.status == 404 ? Optional.empty() : Optional.of(answer.json);
+    }
+
+    /** Same as {@link #ask} with a JSON document as the body. */
+    public JsonNode ask(String method, String path, byte[] document) {
+        return orRefused(first(address -> {
+            HttpRequest.Builder request = request(address, API + path)
+                    .header("Content-Type", "application/json")
+                    .method(method, HttpRequest.BodyPublishers.ofByteArray(document));
+            return accepted(address, read(address, exchange(address, request)));
+        }));
+    }
+
+    /** Returns a file that the node creates. Throws like {@link #ask}. */
+    public byte[] download(String path) {
+        return first(address -> {
+            RegistryHttp.Answer answer = exchange(address, request(address, API + path));
+            if (answer.status() != 200) {
+                orRefused(accepted(address, read(address, answer)));
+            }
+            return answer.body();
+        });
+    }
+
+    private Answer send(String method, String path) {
+        return first(address -> {
+            HttpRequest.Builder request = request(address, path).method(method, HttpRequest.BodyPublishers.noBody());
+            return accepted(address, read(address, exchange(address, request)));
+        });
+    }
+
+    /** Returns the answer of the first node that gives one. */
+    private <T> T first(Function<RegistryAddress, T> exchange) {
+        List<String> failures = new ArrayList<>();
+        for (RegistryAddress address : addresses) {
+            try {
+                return exchange.apply(address);
+            } catch (CommandFailedException failed) {
+                if (failed.exitCode() == CommandFailedException.REFUSED) {
+                    throw failed;
+                }
+                failures.add(failed.getMessage());
+            }
+        }
+        throw new CommandFailedException(String.join("; ", failures));
+    }
+
+    private HttpRequest.Builder request(RegistryAddress address, String path) {
+        return http.request(address, URI.create(address.root() + path));
+    }
+
+    private RegistryHttp.Answer exchange(RegistryAddress address, HttpRequest.Builder request) {
+        return http.await(address, http.start(request.build(), MAX_ANSWER_BYTES));
+    }
+
+    private static Answer accepted(RegistryAddress address, Answer answer) {
+        if (answer.status / 100 == 2 || answer.status == 404) {
+            return answer;
+        }
+        if (answer.status / 100 == 4) {
+            String credentials = answer.status == 401 ? ", or name a --credentials-file" : "";
+            throw CommandFailedException.refused(address + " refuses: " + answer.detail() + credentials);
+        }
+        throw new CommandFailedException(address + " cannot answer now: " + answer.detail());
+    }
+
+    /** Reads an answer. Without the fields of a Rollcall node, an error does not say anything about a name. */
+    private static Answer read(RegistryAddress address, RegistryHttp.Answer answer) {
+        JsonNode json;
+        try {
+            json = new ObjectMapper().readTree(answer.body());
+        } catch (IOException noJson) {
+            throw notRollcall(address, answer.status() + " and no JSON");
+        }
+        boolean isUnknownPath = json.path("title").asText().equals("Not Found");
+        if (answer.status() / 100 != 2 && (!json.has("detail") || isUnknownPath)) {
+            throw notRollcall(address, Integer.toString(answer.status()));
+        }
+        return new Answer(answer.status(), json);
+    }
+
+    private static CommandFailedException notRollcall(RegistryAddress address, String what) {
+        return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
+    }
+
+    /** Returns the addresses without credentials. */
+    @Override
+    public String toString() {
+        return addresses.stream().map(RegistryAddress::toString).collect(Collectors.joining(","));
+    }
+
+    private record Answer(int status, JsonNode json) {
+        String detail() {
+            return Excerpt.of(PrintedText.printable(json.path("detail").asText()), MAX_DETAIL_LENGTH);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.rollcall.server.cli.serve;
+
+import ch.qos.logback.classic.Level;
+import io.rollcall.server.node.HttpAddress;
+import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.WarmUp;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Exposure;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.guard.RequestLog;
+import io.rollcall.server.platform.logging.Logging;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
+
+/** Runs a node until this process is stopped. */
+public final class NodeProcess {
+    private NodeProcess() {}
+
+    /** @throws UncheckedIOException if the node cannot listen on its address now; the message says what to do */
+    public static RegistryNode start(Config config, WarmUp warmUp) {
+        if (config.get(Keys.LOG_FORMAT).equals("json")) {
+            Logging.writeJson();
+        }
+        setLogLevel(Logger.ROOT_LOGGER_NAME, Level.toLevel(config.get(Keys.LOG_LEVEL)));
+        if (config.get(Keys.LOG_REQUESTS)) {
+            // log.level does not hide the lines that log.requests asks for.
+            setLogLevel(RequestLog.NAME, Level.INFO);
+        }
+        SLF4JBridgeHandler.removeHandlersForRootLogger();
+        SLF4JBridgeHandler.install();
+        RegistryNode node = new RegistryNode(config, warmUp);
+        try {
+            node.start();
+            return node;
+        } catch (IOException taken) {
+            node.close();
+            throw new UncheckedIOException(
+                    "cannot listen on " + config.get(Keys.BIND) + " port " + config.get(Keys.PORT) + " ("
+                            + taken.getMessage() + "); is another registry running? --port 0 picks a free port",
+                    taken);
+        }
+    }
+
+    public static void setLogLevel(String logger, Level level) {
+        ((ch.qos.logback.classic.Logger) LoggerFactory.getLogger(logger)).setLevel(level);
+    }
+
+    /** Runs {@code close} when the process is asked to stop, which then ends with exit code 0. */
+    public static void closeAtExit(Runnable close) {
+        exitWith(() -> {
+            close.run();
+            return 0;
+        });
+    }
+
+    /** Runs {@code close} when the process is asked to stop or exits, which then ends with the returned exit code. */
+    public static void exitWith(IntSupplier close) {
+        // Without halt, the JVM would report the signal as code 143.
+        Runnable exit = () -> Runtime.getRuntime().halt(close.getAsInt());
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(exit, "shutdown"));
+        } catch (IllegalStateException alreadyStopping) {
+            exit.run(); // The signal came while the process started.
+        }
+    }
+
+    public static int awaitExit() {
+        try {
+            new CountDownLatch(1).await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return 0;
+    }
+
+    /** The URL of the node, with a slash at its end. */
+    public static String url(Config config, int port) {
+        return HttpAddress.url(config, port) + "/";
+    }
+
+    public static void greet(Config config, int port, PrintWriter out) {
+        String page = url(config, port).replaceFirst("/$", config.get(Keys.CONTEXT_PATH) + "/");
+        out.println("Rollcall page:   " + page);
+        out.println("Eureka clients:  " + page + "eureka/");
+        out.println(protection(config));
+        out.flush();
+    }
+
+    /** Says who can use the node, and what others could do that should not. */
+    private static String protection(Config config) {
+        List<String> gaps = Exposure.gaps(config);
+        if (!config.isLoopback() && !gaps.isEmpty()) {
+            return "WARNING (--insecure): " + String.join("; ", gaps) + ".";
+        }
+        if (config.get(Keys.ACCESS_FILE).isPresent()) {
+            return "Every caller needs a name and a secret."
+                    + (config.isLoopback() ? " Only this machine can reach the node." : "");
+        }
+        String node =
+                config.get(Keys.PEERS).isEmpty() ? "One node" : "Node " + config.get(Keys.NAME) + " of a cluster,";
+        return node + " in development mode: only this machine can reach it, and nobody is asked who they are.";
+    }
+}

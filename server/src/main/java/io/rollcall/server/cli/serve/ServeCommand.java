@@ -1,0 +1,45 @@
+package io.rollcall.server.cli.serve;
+
+import io.rollcall.server.cli.console.Command;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.node.RaftConfig;
+import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.WarmUp;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code rollcall serve}: runs a node until it is stopped. */
+public record ServeCommand(Map<String, String> environment) implements Command {
+    @Override
+    public CommandSpec spec() {
+        return GivenSettings.command(
+                "serve",
+                "Runs a node until it is stopped. rollcall without a command does the same.",
+                Set.of(Keys.PORT, Keys.BIND, Keys.NAME, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.DATA_DIR));
+    }
+
+    @Override
+    public int run(ParseResult parsed, Console console) {
+        Config config = GivenSettings.of(parsed, environment).config();
+        // The start of a Raft member creates a log, so look first.
+        String data = dataDirectory(config);
+        RegistryNode node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));
+        NodeProcess.closeAtExit(node::close);
+        NodeProcess.greet(config, node.port(), console.out());
+        console.out().println("Data directory:  " + data);
+        console.out().flush();
+        return NodeProcess.awaitExit();
+    }
+
+    /** A relative data-dir depends on the working directory, so a start from another one finds no entries. */
+    private static String dataDirectory(Config config) {
+        String content = RaftConfig.settings(config)
+                .map(raft -> raft.hasLog() ? "has the log of the persistent entries" : "no persistent entries")
+                .orElse("not used without raft.members");
+        return config.get(Keys.DATA_DIR).toAbsolutePath().normalize() + " (" + content + ")";
+    }
+}

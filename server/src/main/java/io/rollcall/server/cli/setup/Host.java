@@ -1,0 +1,75 @@
+package io.rollcall.server.cli.setup;
+
+import java.net.IDN;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * A host as certificates and URLs need it: in lower case and ASCII.
+ *
+ * @param text a name or an IP address; an IPv6 address has no brackets
+ * @param isIp whether it is an IP address
+ * @param isLoopback whether it leads back to the machine that uses it
+ */
+record Host(String text, boolean isIp, boolean isLoopback) {
+    private static final int MAX_LENGTH = 253;
+    private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+    private static final Pattern NAME = Pattern.compile("(" + LABEL + "\\.)*" + LABEL);
+    private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+    private static final Pattern IPV4 = Pattern.compile("(" + BYTE + "\\.){3}" + BYTE);
+
+    /** @throws IllegalArgumentException if no client could use this host; the message says why */
+    static Host parse(String typed) {
+        String text = ascii(typed.strip()).toLowerCase(Locale.ROOT).replaceFirst("(?<=.)\\.$", "");
+        if (text.contains(":") || text.matches("(.*\\.)?[0-9]+")) {
+            return ip(typed, text);
+        }
+        if (text.contains("_")) {
+            throw wrong(typed, "has an underscore, which Java accepts in no https URL: use an alias or the IP address");
+        }
+        if (text.length() > MAX_LENGTH || !NAME.matcher(text).matches()) {
+            throw wrong(typed, "is neither a host name nor an IP address");
+        }
+        return new Host(text, false, text.equals("localhost"));
+    }
+
+    /** Returns an international name as DNS has it, and any other text as it is. */
+    private static String ascii(String text) {
+        try {
+            return IDN.toASCII(text);
+        } catch (IllegalArgumentException noName) {
+            return text;
+        }
+    }
+
+    private static Host ip(String typed, String text) {
+        boolean ipv6 = text.contains(":");
+        if (text.contains("%")) {
+            throw wrong(typed, "has a zone, which only one machine knows");
+        }
+        try {
+            // Neither form is looked up in DNS.
+            InetAddress address = ipv6 || IPV4.matcher(text).matches() ? InetAddress.getByName(text) : null;
+            if (address != null && address.isAnyLocalAddress()) {
+                throw wrong(typed, "stands for all addresses of a machine: name the ones that clients use");
+            }
+            if (address != null) {
+                return new Host(text, true, address.isLoopbackAddress());
+            }
+        } catch (UnknownHostException invalid) {
+            // Reported below.
+        }
+        throw wrong(typed, "is no IP address");
+    }
+
+    /** The host as it stands in a URL. */
+    String inUrl() {
+        return text.contains(":") ? "[" + text + "]" : text;
+    }
+
+    private static IllegalArgumentException wrong(String typed, String why) {
+        return new IllegalArgumentException("'" + typed.strip() + "' " + why);
+    }
+}

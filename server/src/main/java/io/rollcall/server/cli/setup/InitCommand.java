@@ -1,0 +1,118 @@
+package io.rollcall.server.cli.setup;
+
+import io.rollcall.server.cli.console.Command;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.Options;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code rollcall init}: writes certificates, secrets and configuration of secured nodes. */
+public record InitCommand(Map<String, String> environment) implements Command {
+    private static final String FOLDER = "--folder";
+    private static final String RENEW = "--renew";
+    private static final String ADD = "--add";
+
+    @Override
+    public CommandSpec spec() {
+        return Options.command(
+                        "init",
+                        "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.",
+                        "Examples: init a=registry.example.org,10.0.0.5",
+                        "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
+                        "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
+                        "          init --add d=10.0.0.8")
+                .addPositional(PositionalParamSpec.builder()
+                        .index("0..*")
+                        .arity("0..*")
+                        .paramLabel("NODE=HOST")
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .description(
+                                "Name of a node, and all host names and IP addresses at which others reach it, with"
+                                        + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
+                        .build())
+                .addOption(Options.text(FOLDER, "DIR", "The directory to create. Default secured."))
+                .addOption(Options.flag(
+                        ADD,
+                        "Writes the directories of further nodes for the cluster in DIR, and prints how they join."))
+                .addOption(
+                        Options.flag(
+                                RENEW,
+                                "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or"
+                                        + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
+    }
+
+    @Override
+    public int run(ParseResult parsed, Console console) {
+        List<String> nodes = parsed.matchedPositionalValue(0, List.of());
+        Path folder = Path.of(parsed.matchedOptionValue(FOLDER, "secured"));
+        Instructions instructions = new Instructions(folder, Launcher.of(System.getProperties(), environment));
+        if (parsed.hasMatchedOption(RENEW) && parsed.hasMatchedOption(ADD)) {
+            throw new CommandFailedException("use either " + ADD + " or " + RENEW);
+        }
+        try {
+            if (parsed.hasMatchedOption(RENEW)) {
+                renew(Renewal.plan(folder, nodes), instructions, console);
+            } else if (parsed.hasMatchedOption(ADD)) {
+                add(Addition.plan(folder, nodes), instructions, console);
+            } else {
+                create(Plan.parse(nodes), instructions, console);
+            }
+            return 0;
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandFailedException(String.valueOf(wrong.getMessage()));
+        } catch (IOException failed) {
+            throw new CommandFailedException("cannot write the files of " + folder + ": " + failed);
+        }
+    }
+
+    private static void create(Plan plan, Instructions instructions, Console console) throws IOException {
+        try (NewFolder made = newFolder(instructions.folder())) {
+            console.err().println("Creating keys and certificates ...");
+            Setup.Secrets secrets = new Setup(new SecureRandom()).create(plan, made);
+            instructions.afterSetup(plan, secrets).forEach(console.out()::println);
+        }
+    }
+
+    private static void add(Addition addition, Instructions instructions, Console console) throws IOException {
+        console.err().println("Creating keys and certificates ...");
+        addition.write(InitCommand::newFolder);
+        instructions.afterAddition(addition).forEach(console.out()::println);
+    }
+
+    private static void renew(Renewal renewal, Instructions instructions, Console console) throws IOException {
+        RenewalFolders renewals = new RenewalFolders(renewal.folder());
+        Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
+        try (NewFolder made = newFolder(target)) {
+            renewal.write(made);
+            if (renewals.archiveReplacedBy(target)) {
+                console.out().println("The files of earlier renewals are now in " + renewals.archive() + ".");
+            }
+            console.out()
+                    .println("Copy the files of each node in " + target
+                            + " over those in its directory. A running node reads them within 10 s.");
+        }
+        Optional<Addition> addition = renewal.addition();
+        if (addition.isPresent()) {
+            console.out().println("A new node has a complete directory of its own, and joins in four steps.");
+            add(addition.get(), instructions, console);
+        }
+    }
+
+    /** Creates a folder that is deleted if the command fails or the user stops it. */
+    private static NewFolder newFolder(Path folder) {
+        NewFolder made = NewFolder.at(folder);
+        Runtime.getRuntime().addShutdownHook(new Thread(made::close, "clean up"));
+        return made;
+    }
+}

@@ -1,0 +1,108 @@
+package io.rollcall.server.cli.setup;
+
+import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.config.Keys;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What remains to be done after {@code init}, as text for a terminal. The commands work in any folder.
+ *
+ * @param folder the one that {@link Setup#create} has written
+ */
+public record Instructions(Path folder, Launcher launcher) {
+    private static final String CREDENTIALS = Setup.Secrets.ADMIN_NAME + ".credentials";
+
+    public List<String> afterSetup(Plan plan, Setup.Secrets secrets) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Only new certificates need " + folder.resolve(Authorities.FOLDER)
+                + ": keep it where no node and no client can read it.");
+        lines.add("");
+        lines.addAll(start(plan, plan.nodes()));
+        lines.add("");
+        lines.add("The registry's page asks for a name and a password:");
+        lines.add("  " + plan.nodes().get(0).url() + "/   " + Setup.Secrets.ADMIN_NAME + "   " + secrets.admin());
+        lines.add("");
+        lines.add("An unchanged Spring application needs "
+                + folder.resolve(Setup.CLIENTS).resolve(Setup.TRUST_STORE) + " and these lines:");
+        lines.add("");
+        String login = "https://" + Setup.Secrets.CLIENTS_NAME + ":" + secrets.clients() + "@";
+        lines.add("eureka.client.service-url.defaultZone="
+                + plan.each(node -> node.url().replace("https://", login) + "/eureka/"));
+        lines.add("eureka.client.tls.enabled=true");
+        lines.add("eureka.client.tls.trust-store=file:" + Setup.TRUST_STORE);
+        lines.add("eureka.client.tls.trust-store-password=" + Setup.TRUST_STORE_PASSWORD);
+        lines.add("");
+        lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
+        lines.add("");
+        lines.add("For commands, store the password in a file, and set three variables:");
+        lines.add("  (umask 077 && echo " + Setup.Secrets.ADMIN_NAME + ":" + secrets.admin() + " > " + path(CREDENTIALS)
+                + ")");
+        lines.addAll(variables(plan));
+        lines.add("  " + launcher.words() + " status");
+        return lines;
+    }
+
+    public List<String> afterAddition(Addition addition) {
+        List<String> lines = new ArrayList<>();
+        String shared = String.join(" and ", Addition.SHARED);
+        lines.add(addition.source()
+                .map(source -> "1. The files " + shared + " are copies of those in " + source
+                        + ". If the running nodes have newer ones, replace them.")
+                .orElse("1. Copy the files " + shared + " from a running node into each new directory in " + folder
+                        + "."));
+        lines.add("");
+        lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of "
+                + NodeConfig.FILE + " and restart the node.");
+        lines.add("   Go on to the next one when it is ready:");
+        lines.add("");
+        lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
+        lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.all().each(PlannedNode::raftMember));
+        lines.add("");
+        List<String> start = start(addition.all(), addition.added());
+        lines.add("3. " + start.get(0));
+        lines.addAll(start.subList(1, start.size()));
+        lines.add("");
+        lines.add("4. Add it to the Raft group. " + CREDENTIALS + " has the line NAME:SECRET of an admin:");
+        lines.addAll(variables(addition.before()));
+        for (PlannedNode node : addition.added()) {
+            lines.add("  " + launcher.words() + " raft add " + Launcher.quoted(node.raftMember()));
+        }
+        return lines;
+    }
+
+    private List<String> start(Plan plan, List<PlannedNode> nodes) {
+        String serve = launcher.words() + " --config " + NodeConfig.FILE;
+        if (plan.isCluster() && !plan.nodes().get(0).isLoopback()) {
+            List<String> folders = nodes.stream()
+                    .map(node -> folder.resolve(node.name()).toString())
+                    .toList();
+            return List.of(
+                    "Install Rollcall at each machine as it is here, copy the node's directory ("
+                            + String.join(", ", folders) + ") to it, and start the node in that directory:",
+                    "  " + serve);
+        }
+        List<String> lines = new ArrayList<>(List.of(nodes.size() > 1 ? "Start the nodes:" : "Start the node:"));
+        for (PlannedNode node : nodes) {
+            String command = "cd " + path(node.name()) + " && " + serve;
+            lines.add(plan.isCluster() ? "  (" + command + ") &" : "  " + command);
+        }
+        return lines;
+    }
+
+    private List<String> variables(Plan plan) {
+        return List.of(
+                export(CommandVariable.AT, Launcher.quoted(plan.each(PlannedNode::url))),
+                export(CommandVariable.TRUSTED_FILE, path(Setup.CLIENTS + "/" + NodeConfig.TRUSTED)),
+                export(CommandVariable.CREDENTIALS_FILE, path(CREDENTIALS)));
+    }
+
+    private static String export(CommandVariable variable, String value) {
+        return "  export " + variable.variable() + "=" + value;
+    }
+
+    private String path(String file) {
+        return Launcher.absolute(folder.resolve(file));
+    }
+}

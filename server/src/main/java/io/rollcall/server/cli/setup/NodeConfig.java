@@ -1,0 +1,46 @@
+package io.rollcall.server.cli.setup;
+
+import io.rollcall.server.platform.config.Keys;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Names of the files in the folder of a node, and the configuration that refers to them. */
+final class NodeConfig {
+    static final String FILE = "rollcall.yaml";
+    static final String ACCESS = "access";
+    static final String KEY = "key.pem";
+    static final String CERTIFICATE = "certificate.pem";
+    static final String TRUSTED = "trusted.pem";
+    static final String CLUSTER_SECRET = "cluster-secret";
+    static final String RAFT_KEY = "raft-key.pem";
+    static final String RAFT_CERTIFICATE = "raft-certificate.pem";
+    static final String RAFT_TRUSTED = "raft-trusted.pem";
+
+    private NodeConfig() {}
+
+    static String yaml(PlannedNode node, Plan plan) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        // A node may be called null, which YAML reads as no value.
+        settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");
+        settings.put(Keys.BIND.name(), node.bind());
+        settings.put(Keys.PORT.name(), Integer.toString(node.port()));
+        settings.put(Keys.ACCESS_FILE.name(), ACCESS);
+        settings.put(Keys.ACCESS_STRICT_VIPS.name(), "true");
+        settings.put(Keys.TLS_KEY_FILE.name(), KEY);
+        settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
+        if (plan.isCluster()) {
+            settings.put(Keys.TLS_TRUSTED_FILE.name(), TRUSTED);
+            settings.put(Keys.PEERS.name(), plan.each(PlannedNode::url));
+            settings.put(Keys.CLUSTER_SECRET_FILE.name(), CLUSTER_SECRET);
+            settings.put(Keys.RAFT_MEMBERS.name(), plan.each(PlannedNode::raftMember));
+            // On many machines the node's own name leads to a loopback address.
+            settings.put(Keys.RAFT_BIND.name(), node.bind());
+            settings.put(Keys.RAFT_KEY_FILE.name(), RAFT_KEY);
+            settings.put(Keys.RAFT_CERTIFICATES_FILE.name(), RAFT_CERTIFICATE);
+            settings.put(Keys.RAFT_TRUSTED_FILE.name(), RAFT_TRUSTED);
+        }
+        StringBuilder yaml = new StringBuilder("# Start the node in this directory: the paths are relative to it.\n");
+        settings.forEach((key, value) -> yaml.append(key + ": " + value + "\n"));
+        return yaml.toString();
+    }
+}

@@ -1,0 +1,92 @@
+package io.rollcall.server.cli.why;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.cli.console.PrintedText;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What several nodes know of an instance.
+ *
+ * @param past what any of them remembers
+ * @param failures why others could not be asked
+ */
+record WhyReport(
+        InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures)
+        implements WhyCommand.Report {
+
+    /** @param nodes at least one */
+    static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
+        List<PastEvent> past =
+                PastEvent.merged(nodes.stream().map(NodeFindings::history).toList());
+        return new WhyReport(key, diagnosis(key, nodes, past, now), nodes, past, failures);
+    }
+
+    private static Diagnosis diagnosis(InstanceKey key, List<NodeFindings> nodes, List<PastEvent> past, Instant now) {
+        List<Diagnosis> listed = nodes.stream()
+                .flatMap(node -> node.facts().stream())
+                // The node that keeps the lease knows best.
+                .sorted(Comparator.comparing(facts -> facts.vouchedBy().isPresent()))
+                .map(facts -> Diagnosis.ofListed(key, facts, past, now))
+                .toList();
+        if (listed.isEmpty()) {
+            return Diagnosis.ofGone(past, nodes.get(0).unknown(), now);
+        }
+        String lacking = nodes.stream()
+                .filter(node -> node.facts().isEmpty())
+                .map(NodeFindings::node)
+                .collect(Collectors.joining(" and "));
+        return lacking.isEmpty()
+                ? listed.get(0)
+                : new Diagnosis(
+                        "is missing at node " + lacking + ". Elsewhere, it "
+                                + listed.get(0).cause(),
+                        "See what is wrong between the nodes: rollcall cluster");
+    }
+
+    @Override
+    public boolean isListed() {
+        return nodes.stream().anyMatch(node -> node.facts().isPresent());
+    }
+
+    @Override
+    public void print(PrintWriter out) {
+        out.println(PrintedText.printable(key.app() + " " + key.id()) + " " + diagnosis.cause() + ".");
+        if (!diagnosis.next().isEmpty()) {
+            out.println(diagnosis.next());
+        }
+        for (NodeFindings node : nodes) {
+            out.println("At node " + node.node() + " now:");
+            node.story().forEach(line -> out.println("- " + line));
+        }
+        if (!past.isEmpty()) {
+            out.println("What happened:");
+            past.forEach(event -> out.println("- " + event.line()));
+        }
+        failures.forEach(failure -> out.println("Not asked: " + failure));
+    }
+
+    @Override
+    public ObjectNode json() {
+        ObjectNode document = new ObjectMapper().createObjectNode();
+        document.put("app", key.app()).put("id", key.id());
+        document.put("cause", diagnosis.cause()).put("next", diagnosis.next());
+        var findings = document.putArray("nodes");
+        for (NodeFindings node : nodes) {
+            var story = findings.addObject()
+                    .put("node", node.node())
+                    .put("known", node.facts().isPresent())
+                    .putArray("story");
+            node.story().forEach(story::add);
+        }
+        var events = document.putArray("events");
+        past.forEach(event -> event.write(events.addObject()));
+        failures.forEach(document.putArray("notAsked")::add);
+        return document;
+    }
+}

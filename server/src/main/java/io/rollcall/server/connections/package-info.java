@@ -1,5 +1,0 @@
-/** What happens to a connection before its bytes are read as HTTP: limits, and TLS. */
-@NullMarked
-package io.rollcall.server.connections;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Replication with Eureka servers over HTTP. {@code io.rollcall.replication.eureka} decides which changes are sent, and
- * when.
- */
-@NullMarked
-package io.rollcall.server.eurekapeers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads and decodes text files that people edit. */
-@NullMarked
-package io.rollcall.server.files;
-
-import org.jspecify.annotations.NullMarked;

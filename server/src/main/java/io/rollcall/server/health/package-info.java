@@ -1,9 +1,0 @@
-/**
- * Active health checks of persistent entries, which send no heartbeat. A hash selects the node that checks an entry. A
- * check connects only to an IP address and port that {@link io.rollcall.server.health.AllowList} permits, never to a
- * host name or URL.
- */
-@NullMarked
-package io.rollcall.server.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The HTTP listener, the route table, and the request checks in front of the resources. */
-@NullMarked
-package io.rollcall.server.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The budget in bytes for all that callers can make a node keep. It is derived from the size of the heap. */
-@NullMarked
-package io.rollcall.server.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Migration commands. They use only the Eureka client protocol, so each registry may be a Eureka server. */
-@NullMarked
-package io.rollcall.server.migration;
-
-import org.jspecify.annotations.NullMarked;

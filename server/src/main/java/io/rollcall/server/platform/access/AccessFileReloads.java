@@ -1,0 +1,98 @@
+package io.rollcall.server.platform.access;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the access file every second and passes on each new version. If a version is wrong, the last good one stays in
+ * use, and the log names the cause once. Confined to its loop, except for {@link #warning}.
+ */
+final class AccessFileReloads {
+    private static final Logger log = LoggerFactory.getLogger(AccessFileReloads.class);
+
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A new version is read twice, with this time between, because an editor may not have written all of it yet. */
+    private static final Duration SETTLING = Duration.ofMillis(100);
+
+    private final Path file;
+    private final Loop loop;
+    private final Consumer<AccessFile> changed;
+    private Reading decided;
+    private Reading last;
+    private volatile Optional<String> warning = Optional.empty();
+
+    /** @param failure why the file could not be read; empty if it was read */
+    private record Reading(List<String> lines, String failure) {}
+
+    AccessFileReloads(Path file, AccessFile first, Loop loop, Consumer<AccessFile> changed) {
+        this.file = file;
+        this.loop = loop;
+        this.changed = changed;
+        decided = new Reading(first.lines(), "");
+        last = decided;
+    }
+
+    void start() {
+        loop.after(INTERVAL, this::readAgain);
+    }
+
+    /** Present while the file has an error. */
+    Optional<String> warning() {
+        return warning;
+    }
+
+    private void readAgain() {
+        Reading now = read();
+        boolean isSettled = now.equals(last);
+        last = now;
+        loop.after(isSettled ? INTERVAL : SETTLING, this::readAgain);
+        if (isSettled && !now.equals(decided)) {
+            decided = now;
+            decide(now);
+        }
+    }
+
+    private Reading read() {
+        try {
+            return new Reading(AccessFile.text(file).lines(), "");
+        } catch (IOException unreadable) {
+            return new Reading(List.of(), TextFile.reason(unreadable));
+        }
+    }
+
+    private void decide(Reading now) {
+        try {
+            if (!now.failure.isEmpty()) {
+                throw new InvalidConfigException(file + " cannot be read: " + now.failure);
+            }
+            AccessFile next = AccessFile.parse(file, now.lines);
+            changed.accept(next);
+            warning = Optional.empty();
+            log.info(
+                    "access.file: {} was read again; it has {} secrets",
+                    file,
+                    next.entries().size());
+        } catch (InvalidConfigException wrong) {
+            log.error("access.file: {}. The last good version stays in use", wrong.getMessage());
+            warning = Optional.of("access.file: " + place(wrong) + ": this version was refused, and the log has the"
+                    + " cause. The last good version stays in use, with all its secrets");
+        }
+    }
+
+    /** Cuts off the cause. Every reader sees the warning, and the cause can quote names and secrets. */
+    private String place(InvalidConfigException wrong) {
+        String message = String.valueOf(wrong.getMessage());
+        int cause = message.indexOf(':', file.toString().length());
+        return cause < 0 ? file.toString() : message.substring(0, cause);
+    }
+}

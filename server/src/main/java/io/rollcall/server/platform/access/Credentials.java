@@ -1,0 +1,90 @@
+package io.rollcall.server.platform.access;
+
+import io.rollcall.client.loop.Loop;
+import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises callers by their {@code Authorization} header, according to the current access file. Thread-safe. */
+public final class Credentials {
+    /** Stands in the log for a name that may be a secret. */
+    static final String HIDDEN_NAME = "?";
+
+    private volatile KnownCallers known;
+    private final PasswordChecks passwords;
+
+    /** @param passwordThread is busy for a tenth of a second with each chosen password */
+    Credentials(AccessFile file, Loop passwordThread) {
+        known = new KnownCallers(file);
+        passwords = new PasswordChecks(() -> known, passwordThread);
+    }
+
+    /** Replaces the access file. From now on, removed secrets are unknown. */
+    void replace(AccessFile file) {
+        known = known.replacedBy(file);
+    }
+
+    /** Finds the owner of a header that was checked before; null if {@link #check} must decide. */
+    public AccessFile.@Nullable Entry find(byte[] buffer, int start, int end) {
+        return known.checked(HeaderHash.of(buffer, start, end));
+    }
+
+    /** Checks a header. The result is there at once, unless it contains a chosen password for the first time. */
+    public CompletableFuture<Verdict> check(String header, InetAddress address) {
+        SentCredentials sent = SentCredentials.parse(header);
+        if (sent == null) {
+            return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
+        }
+        KnownCallers now = known;
+        HeaderHash hash = sent.hash();
+        AccessFile.Entry entry = now.checked(hash);
+        if (entry == null) {
+            entry = now.generated(sent);
+            if (entry != null) {
+                now.remember(hash, entry);
+            }
+        }
+        if (entry != null) {
+            return CompletableFuture.completedFuture(new Verdict.Known(entry));
+        }
+        String name = sent.name();
+        return name == null || now.chosen(name).isEmpty()
+                ? CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN)
+                : passwords.check(new WrongPasswords.Source(address, name), sent, hash);
+    }
+
+    /**
+     * The unverified name in a header, for the log; empty if it has none. A caller may send its secret in place of the
+     * name, so a name that the access file lacks becomes {@link #HIDDEN_NAME}, unless a generated secret is in its right
+     * place.
+     */
+    public String claimedName(@Nullable String header) {
+        return name(
+                header,
+                (name, secret) ->
+                        known.hasName(name) || (GeneratedSecret.hasForm(secret) && !GeneratedSecret.hasForm(name)));
+    }
+
+    /** Same as {@link #claimedName} for a node without an access file, which can only hide what looks like a secret. */
+    public static String plausibleName(@Nullable String header) {
+        return name(header, (name, secret) -> !secret.isEmpty() && !GeneratedSecret.hasForm(name));
+    }
+
+    private static String name(@Nullable String header, BiPredicate<String, String> mayBeLogged) {
+        SentCredentials sent = header == null ? null : SentCredentials.parse(header);
+        if (sent == null || sent.name() == null) {
+            return "";
+        }
+        return mayBeLogged.test(sent.name(), sent.secret()) ? sent.name() : HIDDEN_NAME;
+    }
+
+    boolean isReserved(String app, Identity caller) {
+        return known.isReserved(app, caller);
+    }
+
+    /** Whether the access file still has the name and secret of a line. */
+    public boolean isCurrent(AccessFile.Entry entry) {
+        return known.current(entry) != null;
+    }
+}

@@ -1,0 +1,111 @@
+package io.rollcall.server.platform.access;
+
+import io.rollcall.client.settings.ApplicationPattern;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of the access file, prepared for look-ups, and the credentials that were checked against it. Thread-safe.
+ */
+final class KnownCallers {
+    private final Map<Secret, AccessFile.Entry> generated = new HashMap<>();
+    private final Map<String, List<AccessFile.Entry>> chosen = new HashMap<>();
+    private final Set<String> names = new HashSet<>();
+
+    /** The patterns of each name, except those that match every application. */
+    private final Map<String, Set<String>> specificPatterns = new HashMap<>();
+
+    /** At most a few for each line, because no others are right. */
+    private final Map<HeaderHash, AccessFile.Entry> checked = new ConcurrentHashMap<>();
+
+    KnownCallers(AccessFile file) {
+        for (AccessFile.Entry entry : file.entries()) {
+            add(entry.identity());
+            if (entry.secret() instanceof GeneratedSecret) {
+                generated.put(entry.secret(), entry);
+            } else {
+                chosen.computeIfAbsent(entry.identity().name(), unused -> new ArrayList<>())
+                        .add(entry);
+            }
+        }
+    }
+
+    private void add(Identity identity) {
+        names.add(identity.name());
+        for (String pattern : identity.patterns()) {
+            if (pattern.chars().anyMatch(c -> c != '*')) {
+                specificPatterns
+                        .computeIfAbsent(identity.name(), unused -> new HashSet<>())
+                        .add(pattern);
+            }
+        }
+    }
+
+    boolean hasName(String name) {
+        return names.contains(name);
+    }
+
+    /** Whether a name other than the caller's has a specific pattern for an application in upper case. */
+    boolean isReserved(String app, Identity caller) {
+        return specificPatterns.entrySet().stream()
+                .filter(owner -> !owner.getKey().equals(caller.name()))
+                .flatMap(owner -> owner.getValue().stream())
+                .anyMatch(pattern -> ApplicationPattern.matches(pattern, app));
+    }
+
+    /**
+     * Creates the next version. Callers whose line still has the same secret need no new check: checking all chosen
+     * passwords again would keep their clients waiting.
+     */
+    KnownCallers replacedBy(AccessFile file) {
+        KnownCallers next = new KnownCallers(file);
+        checked.forEach((hash, entry) -> {
+            AccessFile.Entry current = next.current(entry);
+            if (current != null) {
+                next.checked.put(hash, current);
+            }
+        });
+        return next;
+    }
+
+    AccessFile.@Nullable Entry checked(HeaderHash hash) {
+        return checked.get(hash);
+    }
+
+    void remember(HeaderHash hash, AccessFile.Entry entry) {
+        checked.put(hash, entry);
+    }
+
+    /** The line with the generated secret that a caller sent. */
+    AccessFile.@Nullable Entry generated(SentCredentials sent) {
+        AccessFile.Entry entry = generated.get(GeneratedSecret.of(sent.secret()));
+        boolean isNamed =
+                entry != null && (sent.name() == null || entry.identity().name().equals(sent.name()));
+        return isNamed ? entry : null;
+    }
+
+    /** The lines of a name that have chosen passwords. */
+    List<AccessFile.Entry> chosen(@Nullable String name) {
+        return name == null ? List.of() : chosen.getOrDefault(name, List.of());
+    }
+
+    /** The line that now has the name and secret of {@code entry}; null if there is none. */
+    AccessFile.@Nullable Entry current(AccessFile.Entry entry) {
+        String name = entry.identity().name();
+        AccessFile.Entry same = generated.get(entry.secret());
+        if (same != null && same.identity().name().equals(name)) {
+            return same;
+        }
+        return chosen(name).stream()
+                .filter(each -> Objects.equals(each.secret(), entry.secret()))
+                .findFirst()
+                .orElse(null);
+    }
+}

@@ -1,0 +1,163 @@
+package io.rollcall.server.platform.config;
+
+import io.rollcall.client.settings.Setting;
+import io.rollcall.client.settings.Settings;
+import io.rollcall.raft.Member;
+import io.rollcall.server.platform.discovery.AddressForm;
+import io.rollcall.server.registry.health.spec.CheckRules;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The effective configuration: for each key a value and its source. A flag overrides the environment, which overrides
+ * the file, which overrides the default. Immutable.
+ */
+public final class Config {
+    private static final Logger log = LoggerFactory.getLogger(Config.class);
+
+    private final Map<Key<?>, Value> settings;
+
+    /**
+     * The value of one key.
+     *
+     * @param source where the value comes from, in words, such as {@code flag --port}
+     */
+    public record Value(String text, Object value, String source) {}
+
+    private Config(Map<Key<?>, Value> settings) {
+        this.settings = settings;
+    }
+
+    /**
+     * Reads all sources and applies their precedence. Logs a warning for each part that is ignored, and for each value
+     * that stays as the first release read it.
+     *
+     * @param flags values from the command line, by key name
+     * @throws InvalidConfigException if a key is unknown or a value is not allowed
+     */
+    public static Config resolve(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
+        List<String> warnings = new ArrayList<>();
+        Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings));
+        Optional<Path> path = file.map(ConfigFile::locate);
+        path.ifPresent(named -> found.putAll(ConfigFile.read(named, warnings)));
+        found.putAll(EnvironmentVariables.read(environment, warnings));
+        flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
+        UnknownKeys.requireNone(found);
+        Shorthands shorthands = new Shorthands(environment, warnings);
+        found.replaceAll((name, given) -> shorthands.replace(key(name), given));
+        LegacyValues.keepWhereNeeded(found, warnings);
+        warnings.forEach(log::warn);
+        path.ifPresent(named -> found.replaceAll((name, given) ->
+                given.isFromFile() ? NamedPaths.besideConfig(key(name), given, named, log::info) : given));
+        return new Config(withDefaults(found)).checked();
+    }
+
+    private static Key<?> key(String name) {
+        return Objects.requireNonNull(Keys.find(name), name);
+    }
+
+    /** Returns the defaults, overridden by the given values. For tests and embedding. */
+    public static Config of(Map<String, String> values) {
+        return resolve(Optional.empty(), Map.of(), values);
+    }
+
+    private static Map<Key<?>, Value> withDefaults(Map<String, RawValue> found) {
+        Map<Key<?>, Value> settings = new LinkedHashMap<>();
+        for (Key<?> key : Keys.all()) {
+            RawValue given = found.get(key.name());
+            String written = given == null ? null : given.text();
+            String text = written == null ? key.fallback() : written;
+            String source = given == null || written == null ? "default" : given.source();
+            settings.put(key, new Value(text, key.read(text, source), source));
+        }
+        return settings;
+    }
+
+    /** Checks rules that involve several keys. */
+    private Config checked() {
+        Exposure.requirePermitted(this, bindAddress());
+        if (!get(Keys.PEERS).isEmpty() && get(Keys.CLUSTER_SECRET_FILE).isEmpty()) {
+            throw new InvalidConfigException(
+                    "peers (from " + setting(Keys.PEERS).source()
+                            + ") need cluster-secret-file, by which the nodes know each other; make one with: openssl"
+                            + " rand -hex 32 > cluster-secret, and give every node a copy");
+        }
+        List<Member> members = get(Keys.RAFT_MEMBERS);
+        if (members.size() > 1) {
+            members.stream()
+                    .filter(member -> member.host().contains("_"))
+                    .forEach(member -> log.warn(
+                            "raft.members: the other members cannot connect to {}: the host name has an underscore,"
+                                    + " which gRPC does not accept. Give the host an alias without one, or write its IP"
+                                    + " address",
+                            member.address()));
+        }
+        return this;
+    }
+
+    /** Whether only this machine can reach the node. */
+    public boolean isLoopback() {
+        return bindAddress().isLoopbackAddress();
+    }
+
+    private InetAddress bindAddress() {
+        try {
+            return InetAddress.getByName(get(Keys.BIND));
+        } catch (UnknownHostException unknown) {
+            throw new InvalidConfigException("bind: '" + get(Keys.BIND) + "' (from "
+                    + setting(Keys.BIND).source() + ") is not known as an address; use " + Keys.BIND.allowed());
+        }
+    }
+
+    @SuppressWarnings("unchecked") // each value was read by its own key
+    public <T> T get(Key<T> key) {
+        return (T) setting(key).value();
+    }
+
+    /** Returns the settings that a record of another module declares; see {@link Setting}. */
+    public <R extends Record> R get(Class<R> type) {
+        return Settings.create(type, component -> {
+            Key<?> key = Keys.find(component.getAnnotation(Setting.class).key());
+            return key == null ? Settings.defaultOf(component) : get(key);
+        });
+    }
+
+    public Value setting(Key<?> key) {
+        return Objects.requireNonNull(settings.get(key), key.name());
+    }
+
+    /** One line for each key, with its value and source. */
+    public List<String> describe() {
+        List<String> lines = new ArrayList<>();
+        settings.forEach((key, setting) ->
+                lines.add(String.format("%-28s %-16s (%s)", key.name(), shown(setting), setting.source())));
+        return lines;
+    }
+
+    /** Returns the value of a key on one line, without secrets. */
+    public String shown(Key<?> key) {
+        return shown(setting(key));
+    }
+
+    /** Returns the value on one line, without secrets. Numbers and booleans are in their normal form. */
+    private static String shown(Value setting) {
+        String text = setting.text();
+        if (setting.value() instanceof Boolean || setting.value() instanceof Integer) {
+            text = String.valueOf(setting.value());
+        } else if (setting.value() instanceof CheckRules) {
+            text = CheckRules.masked(text);
+        } else if (text.contains("//")) {
+            text = AddressForm.masked(text);
+        }
+        return text.strip().replaceAll("\\s+", " ");
+    }
+}

@@ -1,0 +1,85 @@
+package io.rollcall.server.platform.config;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Reads settings from environment variables that begin with {@code ROLLCALL_}. Rejects misspelled settings, and ignores
+ * variables of other programs.
+ */
+final class EnvironmentVariables {
+    private static final String PREFIX = "ROLLCALL_";
+    private static final String FILE = "ROLLCALL_CONFIG";
+
+    /** Variables that Kubernetes sets for each Service, and Docker for each link. */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile(".+_(SERVICE_(HOST|PORT(_.+)?)|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
+
+    private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://\\S+:[0-9]+\\s*");
+
+    private EnvironmentVariables() {}
+
+    /** Returns the values by key name, and adds warnings about ignored variables. */
+    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings) {
+        Map<String, Key<?>> keys = new LinkedHashMap<>();
+        Keys.all().forEach(key -> keys.put(key.environmentName(), key));
+        Map<String, RawValue> found = new LinkedHashMap<>();
+        List<String> links = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        new TreeMap<>(environment).forEach((variable, text) -> {
+            if (!variable.startsWith(PREFIX)
+                    || variable.equals(FILE)
+                    || variable.equals(EurekaVariables.SWITCH)
+                    || CommandVariable.isOne(variable)) {
+                return;
+            }
+            Key<?> key = keys.get(variable);
+            if (isServiceLink(variable, text)) {
+                links.add(variable);
+            } else if (key != null) {
+                RawValue given = RawValue.typed(text, "environment variable " + variable);
+                if (MisspelledVariables.isStrict(variable) || given.fits(key, warnings)) {
+                    found.put(key.name(), given);
+                }
+            } else {
+                ignore(variable, others, warnings);
+            }
+        });
+        warnOfServiceLinks(links, warnings);
+        if (!others.isEmpty()) {
+            warnings.add("no settings, and ignored: environment variables " + String.join(", ", others)
+                    + "; rollcall config lists the settings");
+        }
+        return found;
+    }
+
+    static void warnOfServiceLinks(List<String> links, List<String> warnings) {
+        if (!links.isEmpty()) {
+            warnings.add("ignored, because Kubernetes sets them for a Service: " + String.join(", ", links)
+                    + "; enableServiceLinks: false in the pod's spec leaves them out");
+        }
+    }
+
+    static boolean isServiceLink(String variable, String text) {
+        return SERVICE_LINK.matcher(variable).matches()
+                || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
+    }
+
+    private static void ignore(String variable, List<String> others, List<String> warnings) {
+        Optional<String> message = MisspelledVariables.hint(variable)
+                .map(hint -> "environment variable " + variable + " sets nothing; " + hint
+                        + ". Rename the variable if it belongs to another program");
+        if (message.isEmpty()) {
+            others.add(variable);
+        } else if (MisspelledVariables.isStrict(variable)) {
+            throw new InvalidConfigException(message.get());
+        } else {
+            warnings.add(message.get());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.rollcall.server.platform.config;
+
+import io.rollcall.raft.Member;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The gaps in the protection of a node that other machines can reach. Only {@code insecure} permits that. */
+public final class Exposure {
+    private Exposure() {}
+
+    /** Returns one clause for each gap, with the key that closes it. */
+    public static List<String> gaps(Config config) {
+        List<String> gaps = new ArrayList<>();
+        if (config.get(Keys.ACCESS_FILE).isEmpty()) {
+            gaps.add("anyone may change the registry (no access.file)");
+        } else if (config.get(Keys.ACCESS_ANONYMOUS).equals("all")) {
+            gaps.add("callers without credentials may do everything (access.anonymous: all)");
+        }
+        if (config.get(Keys.TLS_KEY_FILE).isEmpty()) {
+            gaps.add("others in the network can read secrets and data (no tls.key-file)");
+        } else if (!config.get(Keys.TLS_REQUIRED)) {
+            gaps.add("clients may send secrets over plain HTTP (tls.required: false)");
+        }
+        List<Member> members = config.get(Keys.RAFT_MEMBERS);
+        boolean raft = members.size() > 1 && !members.stream().allMatch(Member::isLoopback);
+        if (raft && config.get(Keys.RAFT_KEY_FILE).isEmpty()) {
+            gaps.add("anyone who reaches the Raft port may write to the log (no raft.tls-key-file)");
+        }
+        return gaps;
+    }
+
+    /** Throws {@link InvalidConfigException} if the node has gaps that {@code insecure} does not permit. */
+    static void requirePermitted(Config config, InetAddress bind) {
+        List<String> gaps = config.get(Keys.INSECURE) || bind.isLoopbackAddress() ? List.of() : gaps(config);
+        if (gaps.isEmpty()) {
+            return;
+        }
+        String reached = "bind: " + config.get(Keys.BIND) + " can be reached by others";
+        if (config.get(Keys.ACCESS_FILE).isPresent()
+                || config.get(Keys.TLS_KEY_FILE).isPresent()) {
+            throw new InvalidConfigException(
+                    reached + ", and " + String.join("; ", gaps) + "; close this, or permit it with --insecure");
+        }
+        String host = bind.isAnyLocalAddress() ? "HOST" : config.get(Keys.BIND);
+        throw new InvalidConfigException(reached + "; 'rollcall init a=" + host
+                + "' writes certificates and secrets, or --insecure lets everybody in");
+    }
+}

@@ -1,0 +1,148 @@
+package io.rollcall.server.platform.config;
+
+import io.rollcall.client.settings.Durations;
+import io.rollcall.client.settings.Setting;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * A configuration key: its name, type, default and documentation.
+ *
+ * @param name name in a file (dots nest) and, after two dashes, on the command line
+ * @param fallback the default, as text
+ * @param allowed the allowed values, in words
+ * @param meaning one sentence for the table in the documentation
+ * @param reading parses the text; throws IllegalArgumentException if the value is not allowed
+ */
+public record Key<T>(
+        String name, String fallback, String allowed, String meaning, Function<String, T> reading, Kind kind) {
+
+    /** How a file may write a value. */
+    enum Kind {
+        /** The characters as written: {@code 0123} is not a number. */
+        TEXT(""),
+        /** Text that is the path of a file. */
+        FILE(""),
+        /** Text that is the path of a directory. */
+        DIRECTORY(""),
+        /** A number, boolean or duration, in any spelling that YAML allows. */
+        SCALAR(""),
+        /** Text with commas between its parts, or a YAML list of the parts. */
+        COMMAS(","),
+        /** The same, where a part may name a file. */
+        PEERS(","),
+        /** Text with semicolons between its parts, or a YAML list. Each part may also be a name and a value. */
+        SEMICOLONS(";");
+
+        final String separator;
+
+        Kind(String separator) {
+            this.separator = separator;
+        }
+
+        boolean isList() {
+            return !separator.isEmpty();
+        }
+
+        boolean isText() {
+            return !isList() && this != SCALAR;
+        }
+    }
+
+    Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading) {
+        this(name, fallback, allowed, meaning, reading, Kind.TEXT);
+    }
+
+    /** Underscores that group digits, as in 1_000_000. */
+    private static final Pattern BETWEEN_DIGITS = Pattern.compile("(?<=[0-9])_+(?=[0-9])");
+
+    /** Names the wrong part of a long value, and the reason. */
+    static final class WrongPartException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        WrongPartException(IllegalArgumentException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
+    static Key<Boolean> flag(String name, boolean fallback, String meaning) {
+        Function<String, Boolean> reading = text -> switch (text.toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
+            default -> throw new IllegalArgumentException("not a truth value");
+        };
+        return new Key<>(name, Boolean.toString(fallback), "true or false", meaning, reading, Kind.SCALAR);
+    }
+
+    /** A key whose value is one of these lower-case words, written in any letter case. */
+    static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
+        return new Key<>(name, fallback, allowed, meaning, text -> Arrays.stream(words)
+                .filter(text::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("not allowed")));
+    }
+
+    static Key<Integer> number(String name, int fallback, int least, int most, String meaning) {
+        Function<String, Integer> reading = text -> {
+            int value = Integer.parseInt(BETWEEN_DIGITS.matcher(text).replaceAll(""));
+            if (value < least || value > most) {
+                throw new IllegalArgumentException("out of range");
+            }
+            return value;
+        };
+        return new Key<>(name, Integer.toString(fallback), least + " to " + most, meaning, reading, Kind.SCALAR);
+    }
+
+    /** A key for a duration; default and bounds are written as in a file. */
+    public static Key<Duration> duration(String name, String fallback, String min, String max, String meaning) {
+        String allowed = "a duration such as 500ms, 30s, 5m or 2h, from " + min + " to " + max;
+        Duration least = Durations.parse(min);
+        Duration most = Durations.parse(max);
+        return new Key<>(name, fallback, allowed, meaning, text -> Durations.parse(text, least, most), Kind.SCALAR);
+    }
+
+    /** The key of a setting that another module declares at a record component of the given type. */
+    static Key<?> of(Setting setting, Class<?> type) {
+        if (type == boolean.class) {
+            return flag(setting.key(), Boolean.parseBoolean(setting.value()), setting.meaning());
+        }
+        if (type == int.class) {
+            int min = Integer.parseInt(setting.min());
+            int max = Integer.parseInt(setting.max());
+            return number(setting.key(), Integer.parseInt(setting.value()), min, max, setting.meaning());
+        }
+        return duration(setting.key(), setting.value(), setting.min(), setting.max(), setting.meaning());
+    }
+
+    public String environmentName() {
+        return environmentName(name);
+    }
+
+    static String environmentName(String name) {
+        return "ROLLCALL_" + name.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
+    }
+
+    boolean allows(String text) {
+        try {
+            var unused = reading.apply(text);
+            return true;
+        } catch (IllegalArgumentException wrong) {
+            return false;
+        }
+    }
+
+    /** Parses a value, or throws {@link InvalidConfigException} with its source. */
+    public T read(String text, String where) {
+        try {
+            return reading.apply(text);
+        } catch (WrongPartException part) {
+            throw new InvalidConfigException(name + " (from " + where + "): " + part.getMessage() + "; use " + allowed);
+        } catch (IllegalArgumentException wrong) {
+            throw new InvalidConfigException(
+                    name + ": '" + text + "' (from " + where + ") is not allowed; use " + allowed);
+        }
+    }
+}

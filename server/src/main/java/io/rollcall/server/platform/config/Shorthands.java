@@ -1,0 +1,103 @@
+package io.rollcall.server.platform.config;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Replaces what people know from shells and from Spring: {@code ~/} at the start of a path, {@code ${VARIABLE}} and a
+ * trailing {@code # comment}. Earlier releases took these literally. A value stays literal, with a warning, if a node
+ * may depend on that.
+ */
+final class Shorthands {
+    /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_.]*)(?::-?([^{}]*))?\\}");
+
+    private static final Pattern HOME = Pattern.compile("^(~|\\$HOME)(?=[/\\\\]|$)");
+
+    /** Any text is valid here, and stored data or other servers depend on each character. */
+    private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
+
+    private final Map<String, String> environment;
+    private final List<String> warnings;
+
+    Shorthands(Map<String, String> environment, List<String> warnings) {
+        this.environment = environment;
+        this.warnings = warnings;
+    }
+
+    RawValue replace(Key<?> key, RawValue given) {
+        String literal = given.text();
+        if (literal == null) {
+            return given;
+        }
+        String uncommented = given.withoutComment();
+        String meant = NamedPaths.map(key, withVariables(uncommented), this::withHome);
+        Matcher unset = VARIABLE.matcher(meant);
+        if (unset.find()) {
+            warn(key, given, "the variable " + unset.group(1) + " is not set");
+            return given;
+        }
+        if (meant.equals(literal)) {
+            return given;
+        }
+        String reason = key.allows(literal) ? reasonToKeep(key, literal, meant) : "";
+        if (!reason.isEmpty()) {
+            warn(key, given, reason);
+            return given;
+        }
+        boolean onlyComment = uncommented.isEmpty() && !key.allows(meant);
+        return onlyComment ? RawValue.none(given.source()) : RawValue.of(meant, given.source());
+    }
+
+    /** The value is left out, because it may have a secret. */
+    private void warn(Key<?> key, RawValue given, String reason) {
+        warnings.add(key.name() + " (from " + given.source() + ") is taken literally: " + reason);
+    }
+
+    private String withVariables(String text) {
+        return VARIABLE.matcher(text).replaceAll(variable -> {
+            String fallback = variable.group(2) == null ? variable.group() : variable.group(2);
+            return Matcher.quoteReplacement(environment.getOrDefault(variable.group(1), fallback));
+        });
+    }
+
+    private String withHome(String path) {
+        String home = environment.getOrDefault("HOME", System.getProperty("user.home", "~"));
+        return HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home));
+    }
+
+    /** Returns why the literal value stays; empty if it does not. */
+    private static String reasonToKeep(Key<?> key, String literal, String meant) {
+        if (FREE_TEXT.contains(key)) {
+            return "this key has no variables, and no comment after its value. Remove what is not meant as text";
+        }
+        if (!meant.isEmpty() && !key.allows(meant)) {
+            return "with its variables replaced and without its comment, the value is not allowed";
+        }
+        List<String> replaced = NamedPaths.of(key, meant);
+        return NamedPaths.of(key, literal).stream()
+                .filter(path -> !replaced.contains(path))
+                .map(Path::of)
+                .filter(Shorthands::isInUse)
+                .findFirst()
+                .map(path -> path.toAbsolutePath() + " exists. Write that path, or stop the node and move it to "
+                        + String.join(", ", replaced))
+                .orElse("");
+    }
+
+    /** Whether the path is a file, or a directory that is not empty. */
+    private static boolean isInUse(Path path) {
+        try (Stream<Path> inside = Files.list(path)) {
+            return inside.findAny().isPresent();
+        } catch (IOException noReadableDirectory) {
+            return Files.exists(path);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.rollcall.server.platform.config;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a configuration file in YAML. It reads single tokens because the type of the key decides what a value means:
+ * YAML reads {@code 010} as the number 8, but a name keeps its three digits.
+ */
+final class YamlFile {
+    private static final YAMLFactory YAML = YAMLFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
+            .build();
+
+    private final YAMLParser parser;
+    private final String source;
+    private final Map<String, RawValue> found = new LinkedHashMap<>();
+    private final List<String> warnings;
+
+    private YamlFile(YAMLParser parser, String source, List<String> warnings) {
+        this.parser = parser;
+        this.source = source;
+        this.warnings = warnings;
+    }
+
+    /** Returns the values by key name, and adds a warning for each ignored part. */
+    static Map<String, RawValue> read(String text, String source, List<String> warnings) {
+        try (YAMLParser parser = YAML.createParser(text)) {
+            YamlFile file = new YamlFile(parser, source, warnings);
+            JsonToken root = parser.nextToken();
+            if (root == JsonToken.START_OBJECT) {
+                file.mapping("");
+            } else if (root != null && root != JsonToken.VALUE_NULL) {
+                throw new InvalidConfigException(
+                        source + " is not a YAML mapping of keys to values" + YamlErrors.noBreakSpace(text));
+            }
+            if (file.hasAnotherDocument()) {
+                warnings.add(source + " has a second YAML document, which is ignored; it begins at line "
+                        + YamlErrors.secondDocument(text) + ". Move its keys above that line");
+            }
+            return file.found;
+        } catch (JsonProcessingException broken) {
+            throw new InvalidConfigException(source + " is not YAML" + YamlErrors.explained(broken));
+        } catch (IOException impossible) {
+            throw new InvalidConfigException(source + " cannot be read: " + impossible.getMessage());
+        }
+    }
+
+    private boolean hasAnotherDocument() throws IOException {
+        try {
+            JsonToken next = parser.nextToken();
+            return next != null && next != JsonToken.VALUE_NULL;
+        } catch (JsonProcessingException broken) {
+            return true;
+        }
+    }
+
+    private void mapping(String prefix) throws IOException {
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            String name = prefix + parser.currentName();
+            Key<?> key = Keys.find(name);
+            JsonToken value = parser.nextToken();
+            if (key != null && key.kind().isList() && value.isStructStart()) {
+                put(name, RawValue.of(String.join(key.kind().separator, items(key)), source));
+            } else if (value == JsonToken.START_OBJECT) {
+                mapping(name + ".");
+            } else if (value == JsonToken.START_ARRAY && key == null) {
+                parser.skipChildren();
+                put(name, RawValue.none(source));
+            } else if (value == JsonToken.START_ARRAY) {
+                throw new InvalidConfigException(name + " (from " + source + ") is a list; one value is allowed");
+            } else {
+                scalar(name, key);
+            }
+        }
+    }
+
+    private void scalar(String name, @Nullable Key<?> key) throws IOException {
+        RawValue value = scalar();
+        boolean group =
+                key == null && Keys.all().stream().anyMatch(each -> each.name().startsWith(name + "."));
+        if (value.text() == null && group) {
+            return;
+        }
+        boolean typed = key != null && key.kind() == Key.Kind.SCALAR && value.text() != null;
+        put(name, typed ? new RawValue(value.earlier().strip(), value.earlier(), source) : value);
+    }
+
+    private void put(String name, RawValue value) {
+        if (found.put(name, value) != null) {
+            throw new InvalidConfigException(name + " (from " + source + ") is given twice");
+        }
+    }
+
+    /** Returns the characters in the file, and the number or boolean that YAML reads, in its normal form. */
+    private RawValue scalar() throws IOException {
+        String text = String.valueOf(parser.getText());
+        if (parser.isCurrentAlias()) {
+            warnings.add(source + " has the alias *" + text + " at line "
+                    + parser.currentTokenLocation().getLineNr()
+                    + ", which counts as the text '" + text + "'; write the value itself");
+        }
+        return switch (parser.currentToken()) {
+            case VALUE_NULL -> new RawValue(null, "null", source);
+            case VALUE_TRUE, VALUE_FALSE -> new RawValue(text, String.valueOf(parser.getBooleanValue()), source);
+            case VALUE_NUMBER_INT -> new RawValue(text, String.valueOf(parser.getNumberValue()), source);
+            case VALUE_NUMBER_FLOAT -> new RawValue(text, fraction(text), source);
+            default -> new RawValue(text.replaceFirst("\\R+$", ""), text, source);
+        };
+    }
+
+    private String fraction(String text) throws IOException {
+        try {
+            return Double.toString(parser.getDoubleValue());
+        } catch (JsonProcessingException infinite) {
+            return text;
+        }
+    }
+
+    /** Returns the items of a list, or the fields of a mapping as {@code name: value}. */
+    private List<String> items(Key<?> key) throws IOException {
+        List<String> items = new ArrayList<>();
+        boolean fields = parser.currentToken() == JsonToken.START_OBJECT;
+        for (JsonToken next = parser.nextToken(); !next.isStructEnd(); next = parser.nextToken()) {
+            String name = "";
+            if (fields) {
+                name = parser.currentName() + ": ";
+                next = parser.nextToken();
+            }
+            if (next == JsonToken.START_OBJECT && !fields && key.kind() == Key.Kind.SEMICOLONS) {
+                items.addAll(items(key));
+            } else if (next.isStructStart() || (fields && key.kind() != Key.Kind.SEMICOLONS)) {
+                throw new InvalidConfigException(key.name() + " (from " + source
+                        + ") has an item that is no plain text; put it into quotes if it has a colon and a blank");
+            } else {
+                String written = scalar().text();
+                if (written != null) {
+                    items.add(name + written);
+                }
+            }
+        }
+        return items;
+    }
+}

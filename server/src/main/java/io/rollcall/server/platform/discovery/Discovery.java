@@ -1,0 +1,169 @@
+package io.rollcall.server.platform.discovery;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.PeerAddress;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the peers that the configured sources name, and notifies a listener when they change. While a source fails, its
+ * last good answer stays in use: a DNS outage must not split the cluster.
+ *
+ * <p>All look-ups run on the loop and may block it, so nothing urgent may use the same loop. Any thread may
+ * read the states of the sources.
+ */
+public final class Discovery {
+    private static final Logger log = LoggerFactory.getLogger(Discovery.class);
+
+    static final Duration BETWEEN_LOOKUPS = Duration.ofSeconds(10);
+    static final Duration BETWEEN_READS = Duration.ofSeconds(1);
+
+    /** A source that returns more addresses is treated as misconfigured. */
+    static final int MAX_PEERS = 256;
+
+    private final List<PeerSource> sources;
+    private final String key;
+    private final Lookup lookup;
+    private final Loop loop;
+    private final Consumer<Set<PeerAddress>> listener;
+    private volatile List<SourceState> states;
+    private volatile boolean stopped;
+    private Set<PeerAddress> announced = Set.of();
+    /** Changed contents of files that a second read has not yet confirmed, by index of the source. */
+    private final Map<Integer, List<PeerAddress>> unconfirmed = new HashMap<>();
+
+    /** Creates a discovery that calls the peers of DNS with plain HTTP. */
+    public Discovery(
+            List<PeerSource> sources, AddressForm form, Dns dns, Loop loop, Consumer<Set<PeerAddress>> listener) {
+        this(sources, form, "http", dns, loop, listener);
+    }
+
+    /** Creates a discovery that calls the peers of DNS with this scheme, http or https. */
+    public Discovery(
+            List<PeerSource> sources,
+            AddressForm form,
+            String scheme,
+            Dns dns,
+            Loop loop,
+            Consumer<Set<PeerAddress>> listener) {
+        this.sources = List.copyOf(sources);
+        this.key = form.key;
+        this.lookup = new Lookup(dns, form, scheme);
+        this.loop = loop;
+        this.listener = listener;
+        List<SourceState> initial = new ArrayList<>();
+        for (PeerSource source : sources) {
+            initial.add(
+                    source instanceof PeerSource.Fixed fixed
+                            ? new SourceState(source.entry(), List.of(fixed.address()), Optional.empty())
+                            : new SourceState(source.entry(), List.of(), Optional.of("not looked up yet")));
+        }
+        this.states = List.copyOf(initial);
+    }
+
+    /** Notifies the listener of the literal addresses before it returns, then looks up the other sources. */
+    public void start() {
+        announced = allPeers();
+        listener.accept(announced);
+        for (int i = 0; i < sources.size(); i++) {
+            int number = i;
+            if (!(sources.get(i) instanceof PeerSource.Fixed)) {
+                loop.execute(() -> refresh(number));
+            }
+        }
+    }
+
+    public void stop() {
+        stopped = true;
+    }
+
+    public List<SourceState> states() {
+        return states;
+    }
+
+    /** Returns the entries that name no peer, each with the reason. */
+    public Map<String, String> withoutPeers() {
+        Map<String, String> missing = new TreeMap<>();
+        for (SourceState state : states) {
+            if (state.peers().isEmpty()) {
+                missing.put(state.entry(), state.failure().orElse("it names nobody"));
+            }
+        }
+        return missing;
+    }
+
+    private void refresh(int number) {
+        if (stopped) {
+            return;
+        }
+        PeerSource source = sources.get(number);
+        SourceState before = states.get(number);
+        try {
+            SourceState now = lookUp(number, before);
+            List<SourceState> changed = new ArrayList<>(states);
+            changed.set(number, now);
+            states = List.copyOf(changed);
+            notifyOfChange();
+        } finally {
+            loop.after(source instanceof PeerSource.Listed ? BETWEEN_READS : BETWEEN_LOOKUPS, () -> refresh(number));
+        }
+    }
+
+    private SourceState lookUp(int number, SourceState before) {
+        PeerSource source = sources.get(number);
+        try {
+            List<PeerAddress> found = lookup.peers(source);
+            if (mayBeHalfWritten(number, found, before)) {
+                return before;
+            }
+            if (before.failure().isPresent() && found.equals(before.peers())) {
+                log.info("{}: {} names {} again", key, source.entry(), found);
+            }
+            return new SourceState(source.entry(), found, Optional.empty());
+        } catch (IOException failed) {
+            String why = String.valueOf(failed.getMessage());
+            // Log each reason once: a DNS that is down all night must not fill the log.
+            if (!before.failure().equals(Optional.of(why))) {
+                String kept = before.peers().isEmpty()
+                        ? "no peer is known from it"
+                        : "its last good answer stands: " + before.peers();
+                log.warn("{}: {} gives nothing: {}; {}", key, source.entry(), why, kept);
+            }
+            return new SourceState(source.entry(), before.peers(), Optional.of(why));
+        }
+    }
+
+    /** Accepts a changed file only after two equal reads: the first read may have seen a half-written file. */
+    private boolean mayBeHalfWritten(int number, List<PeerAddress> found, SourceState before) {
+        boolean changed = !before.peers().isEmpty() && !found.equals(before.peers());
+        return sources.get(number) instanceof PeerSource.Listed
+                && changed
+                && !found.equals(unconfirmed.put(number, found));
+    }
+
+    private void notifyOfChange() {
+        Set<PeerAddress> now = allPeers();
+        if (!now.equals(announced)) {
+            log.info("{}: now {}, before {}", key, now, announced);
+            announced = now;
+            listener.accept(now);
+        }
+    }
+
+    private Set<PeerAddress> allPeers() {
+        Set<PeerAddress> peers = new TreeSet<>();
+        states.forEach(state -> peers.addAll(state.peers()));
+        return peers;
+    }
+}

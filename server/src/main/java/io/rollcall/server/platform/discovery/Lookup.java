@@ -1,0 +1,99 @@
+package io.rollcall.server.platform.discovery;
+
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.platform.files.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Looks up the peers of one source. Returns a complete, valid answer or throws. */
+public final class Lookup {
+    private static final int MAX_FILE_BYTES = 65_536;
+
+    /** Passwords may contain commas, so a comma separates only at the end of a line or in front of a URL. */
+    private static final Pattern BETWEEN_ADDRESSES = Pattern.compile(",\\s*(?=(?i:https?)://|$)");
+
+    private final Dns dns;
+    private final AddressForm form;
+    private final String scheme;
+
+    /** @param scheme http or https, for peers that DNS names */
+    public Lookup(Dns dns, AddressForm form, String scheme) {
+        this.dns = dns;
+        this.form = form;
+        this.scheme = scheme;
+    }
+
+    /** Returns the peers of a source, sorted: at least one, at most {@link Discovery#MAX_PEERS}. Blocks. */
+    public List<PeerAddress> peers(PeerSource source) throws IOException {
+        List<String> texts;
+        if (source instanceof PeerSource.Fixed fixed) {
+            return List.of(fixed.address());
+        } else if (source instanceof PeerSource.Underscored underscored) {
+            UnderscoredUrl url = underscored.url();
+            texts = List.of(url.start() + url.host() + url.end());
+        } else if (source instanceof PeerSource.Name name) {
+            texts = dns.addresses(name.host()).stream()
+                    .map(address -> url(address, name.port()))
+                    .toList();
+        } else if (source instanceof PeerSource.Service service) {
+            texts = dns.targets(service.name()).stream()
+                    .map(target -> url(target.host(), target.port()))
+                    .toList();
+        } else if (source instanceof PeerSource.Listed listed) {
+            texts = lines(listed.file());
+        } else {
+            throw new IllegalArgumentException("a source of a new kind: " + source);
+        }
+        TreeSet<PeerAddress> peers = new TreeSet<>();
+        for (String text : texts) {
+            for (String resolved : resolved(text)) {
+                try {
+                    peers.add(form.address(text, resolved));
+                } catch (IllegalArgumentException wrong) {
+                    throw new IOException(wrong.getMessage(), wrong);
+                }
+            }
+        }
+        if (peers.isEmpty()) {
+            throw new IOException("it names no peer");
+        }
+        if (peers.size() > Discovery.MAX_PEERS) {
+            throw new IOException("it names " + peers.size() + " peers, more than " + Discovery.MAX_PEERS);
+        }
+        return List.copyOf(peers);
+    }
+
+    /** Replaces a host name with an underscore by each of its IP addresses, because Java does not accept such names. */
+    private List<String> resolved(String text) throws IOException {
+        UnderscoredUrl url = UnderscoredUrl.of(text).orElse(null);
+        return url == null
+                ? List.of(text)
+                : dns.addresses(url.host()).stream().map(url::at).toList();
+    }
+
+    private String url(String host, int port) {
+        return form.url(scheme, host.contains(":") ? "[" + host + "]" : host, port);
+    }
+
+    /** Reads addresses, separated by line ends or commas, with or without quotes. A # begins a comment. */
+    private static List<String> lines(Path file) throws IOException {
+        try {
+            List<String> addresses = new ArrayList<>();
+            for (String line : TextFile.read(file, MAX_FILE_BYTES).lines()) {
+                String text = line.replaceFirst("#.*", "").replace("\"", "").strip();
+                for (String part : BETWEEN_ADDRESSES.split(text, -1)) {
+                    if (!part.isEmpty()) {
+                        addresses.add(part);
+                    }
+                }
+            }
+            return addresses;
+        } catch (IOException unreadable) {
+            throw new IOException(TextFile.reason(unreadable), unreadable);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Peer discovery: literal addresses, DNS names and files. Names and files are read again regularly. */
+@NullMarked
+package io.rollcall.server.platform.discovery;
+
+import org.jspecify.annotations.NullMarked;

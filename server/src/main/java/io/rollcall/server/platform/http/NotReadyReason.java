@@ -1,0 +1,39 @@
+package io.rollcall.server.platform.http;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A reason why clients should use another node.
+ *
+ * @param since when this node noticed it
+ * @param detail the reason in words, without addresses, because anonymous callers read it
+ * @param look what an operator should look at
+ * @param waitingFor addresses of the servers that are missing, each with the last failure, which may be empty
+ */
+public record NotReadyReason(Cause cause, Instant since, String detail, String look, Map<String, String> waitingFor) {
+    public NotReadyReason {
+        waitingFor = Collections.unmodifiableMap(new TreeMap<>(waitingFor));
+    }
+
+    /** The kinds of reasons. Programs may rely on their names. */
+    public enum Cause {
+        STARTING,
+        STOPPING,
+        /** Another process has the name of this node. */
+        SAME_NAME,
+        /** The registry has not been copied from a peer yet. */
+        FIRST_SYNC,
+        /** Peers answer, and cannot reach this node. */
+        UNREACHABLE,
+        PERSISTENT_ENTRIES,
+        /** The node may show old persistent entries. It stays ready. */
+        STALE_PERSISTENT_ENTRIES,
+        WARM_UP,
+        /** The heap has no room for all instances of the peers. */
+        HEAP,
+        EUREKA_SERVERS
+    }
+}

@@ -1,0 +1,95 @@
+package io.rollcall.server.platform.http.connections;
+
+import java.util.Optional;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.nio.NIOConnection;
+
+/**
+ * The heap that one connection uses, as {@link ConnectionBudget} counts it. The thread that handles the connection at the
+ * moment calls it. A call that changes nothing takes no lock.
+ */
+public final class ConnectionMemory {
+    private static final Attribute<ConnectionMemory> ATTRIBUTE =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.memory");
+
+    public enum Use {
+        /** Grizzly's and Java's objects for an open socket. */
+        SOCKET,
+        /** The TLS engine. */
+        TLS,
+        /** Received bytes that are not decrypted yet, and a handshake in progress. */
+        TLS_INPUT,
+        /** The buffer with the head of a request, and with the requests behind it. */
+        HEAD,
+        /** Grizzly's objects for a request, a small body, and the filter of a watcher. */
+        REQUEST
+    }
+
+    final NIOConnection connection;
+    private final ConnectionBudget budget;
+    private final int[] held = new int[Use.values().length];
+
+    /** Changed under the lock of the budget. */
+    volatile ConnectionBudget.Rank rank = ConnectionBudget.Rank.ANONYMOUS;
+
+    /** The sum of all uses. Guarded by the budget. */
+    long bytes;
+
+    /** Whether data has arrived since the budget last looked. A lost update only changes which connection is closed. */
+    boolean isActive = true;
+
+    ConnectionMemory(NIOConnection connection, ConnectionBudget budget) {
+        this.connection = connection;
+        this.budget = budget;
+        ATTRIBUTE.set(connection, this);
+    }
+
+    public static ConnectionMemory of(Connection<?> connection) {
+        return ATTRIBUTE.get(connection);
+    }
+
+    /** Sets the bytes of one use. If the budget is exceeded, this or another connection is closed. */
+    @SuppressWarnings("EnumOrdinal")
+    public void hold(Use use, int total) {
+        int more = total - held[use.ordinal()];
+        if (more != 0) {
+            held[use.ordinal()] = total;
+            budget.grow(this, more);
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    public void holdMore(Use use, int more) {
+        hold(use, held[use.ordinal()] + more);
+    }
+
+    public boolean isAnonymous() {
+        return rank == ConnectionBudget.Rank.ANONYMOUS;
+    }
+
+    /** From now on, anonymous connections give way to this one. */
+    public void loggedIn() {
+        budget.move(this, ConnectionBudget.Rank.LOGGED_IN);
+    }
+
+    /** Protects the connection until the end of its request. Returns why it is refused; empty if it may watch. */
+    public Optional<String> startWatch(int filterBytes) {
+        holdMore(Use.REQUEST, filterBytes);
+        return budget.admitWatcher(this);
+    }
+
+    public void endRequest() {
+        hold(Use.HEAD, 0);
+        hold(Use.REQUEST, 0);
+        if (rank == ConnectionBudget.Rank.WATCHER) {
+            loggedIn();
+        }
+    }
+
+    /** Where the data counts that the client has not read yet. */
+    public UnreadData unread() {
+        return rank == ConnectionBudget.Rank.WATCHER ? budget.frames : budget.answers;
+    }
+}

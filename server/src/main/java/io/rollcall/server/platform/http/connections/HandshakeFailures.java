@@ -1,0 +1,55 @@
+package io.rollcall.server.platform.http.connections;
+
+import io.rollcall.server.platform.tls.CertificateNames;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.glassfish.grizzly.Connection;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs why TLS handshakes with clients fail. Many clients log no cause of their own. */
+final class HandshakeFailures {
+    private static final Logger log = LoggerFactory.getLogger(HandshakeFailures.class);
+
+    /**
+     * The alerts with which clients refuse a certificate (RFC 8446, 6.2). OpenSSL sends them without encryption, and Java
+     * only reports that it cannot decrypt them.
+     */
+    private static final Pattern REFUSAL =
+            Pattern.compile("fatal alert: (.*certificate.*|unknown_ca)|Insufficient buffer remaining for AEAD");
+
+    private final Supplier<X509Certificate> own;
+    private final LongAdder failures = new LongAdder();
+
+    /** @param own returns the certificate that this node shows now */
+    HandshakeFailures(Supplier<X509Certificate> own) {
+        this.own = own;
+    }
+
+    /** @param why null if the client closed the connection without a word */
+    void report(Connection<?> client, @Nullable String why) {
+        if (client.getPeerAddress() instanceof InetSocketAddress address) {
+            failures.increment();
+            log.warn(
+                    "the TLS handshake with {} failed: {}", address.getAddress().getHostAddress(), explain(why));
+        }
+    }
+
+    private String explain(@Nullable String message) {
+        if (message != null && !REFUSAL.matcher(message).find()) {
+            return message;
+        }
+        return "it ended the handshake, as clients do that refuse a certificate"
+                + (message == null ? "" : " (" + message + ")") + ". The one of this node "
+                + CertificateNames.of(own.get())
+                + ": does the client trust that CA, and use one of these names?";
+    }
+
+    long count() {
+        return failures.sum();
+    }
+}

@@ -1,0 +1,99 @@
+package io.rollcall.server.platform.http.connections;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.CompletionHandler;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.asyncqueue.MessageCloner;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.memory.BufferArray;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts a write as {@link UnreadData} while it waits in Grizzly's queue. Grizzly calls the cloner of a write only if
+ * the kernel does not take all of it at once, so other writes cost nothing.
+ */
+final class QueuedWrite implements MessageCloner<Buffer>, CompletionHandler<Object> {
+    private final @Nullable MessageCloner<Buffer> cloner;
+    private final @Nullable CompletionHandler<Object> handler;
+
+    /** Grizzly's queue publishes it to the thread that completes the write. */
+    private UnreadData.@Nullable Claim claim;
+
+    private QueuedWrite(@Nullable MessageCloner<Buffer> cloner, @Nullable CompletionHandler<Object> handler) {
+        this.cloner = cloner;
+        this.handler = handler;
+    }
+
+    @SuppressWarnings("unchecked") // Grizzly declares raw types
+    static void observe(FilterChainContext.TransportContext write) {
+        QueuedWrite observer = new QueuedWrite(write.getMessageCloner(), write.getCompletionHandler());
+        write.setMessageCloner(observer);
+        write.setCompletionHandler(observer);
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes")
+    public Buffer clone(Connection connection, Buffer message) {
+        Buffer queued = cloner == null ? message : cloner.clone(connection, message);
+        claim = ConnectionMemory.of(connection).unread().claim((NIOConnection) connection, arrays(queued));
+        return queued;
+    }
+
+    private static List<byte[]> arrays(Buffer message) {
+        List<byte[]> arrays = new ArrayList<>();
+        BufferArray parts = message.toBufferArray();
+        for (int i = 0; i < parts.size(); i++) {
+            Buffer part = parts.getArray()[i];
+            if (part.hasArray()) {
+                arrays.add(part.array());
+            }
+        }
+        parts.restore();
+        parts.recycle();
+        return arrays;
+    }
+
+    @Override
+    public void updated(Object result) {
+        if (claim != null) {
+            claim.progress();
+        }
+        if (handler != null) {
+            handler.updated(result);
+        }
+    }
+
+    @Override
+    public void completed(Object result) {
+        release();
+        if (handler != null) {
+            handler.completed(result);
+        }
+    }
+
+    @Override
+    public void failed(Throwable failure) {
+        release();
+        if (handler != null) {
+            handler.failed(failure);
+        }
+    }
+
+    @Override
+    public void cancelled() {
+        release();
+        if (handler != null) {
+            handler.cancelled();
+        }
+    }
+
+    private void release() {
+        if (claim != null) {
+            claim.progress();
+            claim.release();
+        }
+    }
+}

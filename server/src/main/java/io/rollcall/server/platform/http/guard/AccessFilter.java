@@ -1,0 +1,164 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.access.Verdict;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.server.platform.http.route.RouteTable;
+import io.rollcall.server.platform.http.wire.HeaderBytes;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.filterchain.BaseFilter;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpPacket;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.HttpResponsePacket;
+import org.glassfish.grizzly.http.server.NetworkListener;
+import org.glassfish.grizzly.http.util.ByteChunk;
+import org.glassfish.grizzly.http.util.DataChunk;
+import org.glassfish.grizzly.http.util.MimeHeaders;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a request pass if its sender has the role that the {@link Route} declares. It runs in front of everything that
+ * answers, on nodes with an access file only. Messages of peers pass, because they prove the cluster secret later.
+ */
+public final class AccessFilter extends BaseFilter {
+    private static final Logger log = LoggerFactory.getLogger(AccessFilter.class);
+
+    private static final byte[] AUTHORIZATION = HeaderBytes.lowerCase("Authorization");
+
+    /** The operator's change that a connection waits for. A connection has one request at a time. */
+    private static final Attribute<AuditedChange> UNANSWERED =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.audited-change");
+
+    private final AccessControl access;
+    private final RouteTable routes;
+    private final AccessJournal journal;
+    private final FilterRefusals refusals;
+
+    /** @param speaksTls whether the port speaks TLS, so that callers with plain HTTP are noted */
+    public AccessFilter(AccessControl access, RouteTable routes, boolean speaksTls, FilterRefusals refusals) {
+        this.journal = new AccessJournal(access, speaksTls);
+        this.access = access;
+        this.routes = routes;
+        this.refusals = refusals;
+    }
+
+    public void install(NetworkListener listener) {
+        listener.registerAddOn((networkListener, chain) ->
+                chain.add(chain.indexOfType(org.glassfish.grizzly.http.server.HttpServerFilter.class), this));
+    }
+
+    @Override
+    public NextAction handleRead(FilterChainContext context) {
+        if (!(context.getMessage() instanceof HttpContent content)
+                || !(content.getHttpHeader() instanceof HttpRequestPacket request)
+                // If the request was admitted before, this is a further piece of its body.
+                || Admission.of(request) != null) {
+            return context.getInvokeAction();
+        }
+        Route route = routes.of(request);
+        if (route.role() == Role.PEER) {
+            journal.admitted(request, null, route);
+            return context.getInvokeAction();
+        }
+        if (route.role() == Role.ANYONE) {
+            return context.getInvokeAction();
+        }
+        long began = refusals.nanos().getAsLong();
+        DataChunk header = authorization(request.getHeaders());
+        if (header == null) {
+            return decide(context, request, Verdict.Refused.NOTHING_SENT, began);
+        }
+        ByteChunk bytes = HeaderBytes.bytes(header);
+        AccessFile.Entry known =
+                bytes == null ? null : access.credentials().find(bytes.getBuffer(), bytes.getStart(), bytes.getEnd());
+        if (known != null) {
+            return decide(context, request, new Verdict.Known(known), began);
+        }
+        CompletableFuture<Verdict> check =
+                access.credentials().check(header.toString(), ClientAddress.orLoopback(context.getConnection()));
+        if (check.isDone()) {
+            return decide(context, request, check.join(), began);
+        }
+        // The connection waits for the check of a password, but no thread does.
+        context.suspend();
+        NextAction suspended = context.getSuspendAction();
+        CompletableFuture<Void> unused = check.thenAccept(verdict -> resume(context, request, verdict, began));
+        return suspended;
+    }
+
+    private static @Nullable DataChunk authorization(MimeHeaders headers) {
+        for (int i = 0; i < headers.size(); i++) {
+            if (HeaderBytes.names(headers.getName(i), AUTHORIZATION)) {
+                return headers.getValue(i);
+            }
+        }
+        return null;
+    }
+
+    private void resume(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
+        try {
+            context.resume(decide(context, request, verdict, began));
+        } catch (RuntimeException fault) {
+            log.error("a request failed on a fault of this server; please report it", fault);
+            context.getConnection().closeSilently();
+        }
+    }
+
+    private NextAction decide(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
+        Route route = routes.of(request);
+        AccessFile.Entry sender = verdict instanceof Verdict.Known known ? known.entry() : null;
+        Problem problem = null;
+        if (sender != null) {
+            problem = AccessRules.refusal(sender.identity(), route, request);
+        } else if (!access.admitsAnonymous()) {
+            problem = AccessRules.refusal((Verdict.Refused) verdict, request);
+        }
+        if (problem != null) {
+            journal.refused(request, sender, problem);
+            Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
+            return refusals.refuse(context, request, reply, began);
+        }
+        AuditedChange change = journal.admitted(request, sender, route);
+        new Admission(access, sender, change).keep(request);
+        if (change != null) {
+            UNANSWERED.set(context.getConnection(), change);
+        }
+        return context.getInvokeAction();
+    }
+
+    /** Writes the audit line of a change before its answer leaves. */
+    @Override
+    public NextAction handleWrite(FilterChainContext context) {
+        AuditedChange change = UNANSWERED.get(context.getConnection());
+        if (change != null
+                && context.getMessage() instanceof HttpPacket packet
+                && packet.getHttpHeader() instanceof HttpResponsePacket response
+                && !response.isAcknowledgement()) {
+            UNANSWERED.remove(context.getConnection());
+            change.answered(response.getStatus());
+        }
+        return context.getInvokeAction();
+    }
+
+    @Override
+    public NextAction handleClose(FilterChainContext context) {
+        AuditedChange change = UNANSWERED.get(context.getConnection());
+        if (change != null) {
+            change.disconnected();
+        }
+        return context.getInvokeAction();
+    }
+}

@@ -1,0 +1,84 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Credentials;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.access.UnsecuredCallers;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.route.Route;
+import java.net.InetAddress;
+import java.util.Objects;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes the decisions of the {@link AccessFilter} that an operator wants to see.
+ *
+ * @param speaksTls whether callers with plain HTTP are noted
+ */
+record AccessJournal(AccessControl access, boolean speaksTls) {
+    /** Notes a refused request. If its sender is unknown, the log shows the name that it claims to have. */
+    void refused(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Problem problem) {
+        String name = sender == null
+                ? claimedName(request, access)
+                : sender.identity().name();
+        refused(access.audit(), request, name, problem);
+    }
+
+    static void refused(AuditLog audit, HttpRequestPacket request, String name, Problem problem) {
+        audit.refused(sender(request, name), line(request), problem.status(), problem.detail());
+    }
+
+    /** The unverified name in the credentials of a request, unless it may be a secret; empty if there is none. */
+    static String claimedName(HttpRequestPacket request, @Nullable AccessControl access) {
+        String header = request.getHeader(Header.Authorization);
+        return access == null
+                ? Credentials.plausibleName(header)
+                : access.credentials().claimedName(header);
+    }
+
+    /**
+     * Notes an admitted request if its sender lacks credentials or TLS.
+     *
+     * @return the audit line if an operator makes a change, else null
+     */
+    @Nullable
+    AuditedChange admitted(HttpRequestPacket request, AccessFile.@Nullable Entry sender, Route route) {
+        String name = sender == null ? "" : sender.identity().name();
+        boolean isPlain = speaksTls && !request.isSecure();
+        boolean isKnown = sender != null || route.role() == Role.PEER;
+        if (!isKnown || isPlain) {
+            String app = route.role() == Role.REGISTER ? route.application(request) : null;
+            access.unsecured()
+                    .saw(new UnsecuredCallers.Caller(
+                            address(request),
+                            name,
+                            Objects.requireNonNullElse(app, ""),
+                            Objects.requireNonNullElse(request.getHeader(Header.UserAgent), ""),
+                            isPlain));
+        }
+        Role role = sender == null ? route.role() : sender.identity().role();
+        return route.role() != Role.READ && (role == Role.OPERATE || role == Role.ADMIN)
+                ? new AuditedChange(access.audit(), sender(request, name), line(request))
+                : null;
+    }
+
+    static AuditLog.Sender sender(HttpRequestPacket request, String name) {
+        return new AuditLog.Sender(address(request), name);
+    }
+
+    private static InetAddress address(HttpRequestPacket request) {
+        return ClientAddress.orLoopback(request.getConnection());
+    }
+
+    /** The method and the target of a request. */
+    static String line(HttpRequestPacket request) {
+        String query = request.getQueryString();
+        return request.getMethod().getMethodString() + " " + request.getRequestURI()
+                + (query == null ? "" : "?" + query);
+    }
+}

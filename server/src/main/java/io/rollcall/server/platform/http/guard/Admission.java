@@ -1,0 +1,44 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Identity;
+import java.util.function.BooleanSupplier;
+import org.glassfish.grizzly.Grizzly;
+import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link AccessFilter}'s decision to let a request pass. Without an access file, requests have none.
+ *
+ * @param entry the sender's line of the access file; null for an anonymous sender
+ * @param change the audit line of the request; null unless an operator makes a change
+ */
+public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, @Nullable AuditedChange change) {
+    private static final Attribute<Admission> ATTRIBUTE =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.admission");
+
+    void keep(HttpRequestPacket request) {
+        ATTRIBUTE.set(request, this);
+    }
+
+    static @Nullable Admission of(HttpRequestPacket request) {
+        return ATTRIBUTE.get(request);
+    }
+
+    /** The identity of a request's sender; null for an anonymous one, and without an access file. */
+    public static @Nullable Identity identity(HttpRequestPacket request) {
+        Admission admission = of(request);
+        return admission == null || admission.entry == null ? null : admission.entry.identity();
+    }
+
+    /** Tells during a long request whether its sender still has access. Its secret may be removed meanwhile. */
+    public static BooleanSupplier whileCurrent(HttpRequestPacket request) {
+        Admission admission = of(request);
+        return () -> admission == null
+                || admission.entry == null
+                || admission.access.credentials().isCurrent(admission.entry);
+    }
+}

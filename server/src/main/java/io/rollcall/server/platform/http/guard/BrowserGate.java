@@ -1,0 +1,71 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.wire.HeaderBytes;
+import java.util.List;
+import org.glassfish.grizzly.filterchain.BaseFilter;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.HttpServerFilter;
+import org.glassfish.grizzly.http.Method;
+import org.glassfish.grizzly.http.server.NetworkListener;
+import org.glassfish.grizzly.http.util.Header;
+import org.glassfish.grizzly.http.util.MimeHeaders;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers 403 to changes that web pages of other sites send. It runs before the {@code FastLane}. Browsers add an
+ * {@code Origin} header to such requests, and Eureka clients do not.
+ */
+public final class BrowserGate extends BaseFilter {
+    private static final byte[] ORIGIN = HeaderBytes.lowerCase("Origin");
+
+    private final PageOrigins origins;
+    private final FilterRefusals refusals;
+
+    /** @param asksWhoCalls whether all changes need credentials */
+    public BrowserGate(List<String> origins, boolean asksWhoCalls, FilterRefusals refusals) {
+        this.origins = new PageOrigins(origins, asksWhoCalls);
+        this.refusals = refusals;
+    }
+
+    public void install(NetworkListener listener) {
+        listener.registerAddOn(
+                (networkListener, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class) + 1, this));
+    }
+
+    @Override
+    public NextAction handleRead(FilterChainContext context) {
+        if (!(context.getMessage() instanceof HttpContent content)
+                || !(content.getHttpHeader() instanceof HttpRequestPacket request)) {
+            return context.getInvokeAction();
+        }
+        String refusal = refusal(request);
+        if (refusal == null) {
+            return context.getInvokeAction();
+        }
+        return refusals.refuse(context, request, new Problem(403, "Foreign page", refusal).reply());
+    }
+
+    private @Nullable String refusal(HttpRequestPacket request) {
+        Method method = request.getMethod();
+        if (method == Method.GET || method == Method.HEAD) {
+            return null;
+        }
+        MimeHeaders headers = request.getHeaders();
+        for (int i = 0; i < headers.size(); i++) {
+            if (HeaderBytes.names(headers.getName(i), ORIGIN)) {
+                String refusal = origins.refusal(
+                        headers.getValue(i).toString(),
+                        headers.getHeader(Header.Host),
+                        request.isSecure() ? "https" : "http");
+                if (refusal != null) {
+                    return refusal;
+                }
+            }
+        }
+        return null;
+    }
+}

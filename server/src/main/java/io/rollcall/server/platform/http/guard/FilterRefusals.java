@@ -1,0 +1,30 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.reply.ReplySender;
+import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.server.platform.http.route.RouteTable;
+import java.util.function.LongSupplier;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+
+/**
+ * Answers the requests that a filter refuses before the {@code FastLane}, and measures them.
+ *
+ * @param bodyMillis how long the rest of a refused body may take: a browser that cannot send all of it shows no answer
+ */
+public record FilterRefusals(RouteTable routes, LongSupplier nanos, long bodyMillis) {
+    /** @param began when the filter received the request */
+    NextAction refuse(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply, long began) {
+        Route route = routes.of(request);
+        boolean isFromPeer = route.isFromPeer(request);
+        ReplySender.refuseFromFilter(context, request, reply, bodyMillis);
+        route.times().add(reply.status().getStatusCode(), isFromPeer, nanos.getAsLong() - began);
+        return context.getStopAction();
+    }
+
+    NextAction refuse(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply) {
+        return refuse(context, request, reply, nanos.getAsLong());
+    }
+}

@@ -1,0 +1,48 @@
+package io.rollcall.server.platform.http.guard;
+
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.route.RouteTable;
+import org.glassfish.grizzly.filterchain.BaseFilter;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.filterchain.NextAction;
+import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.HttpServerFilter;
+import org.glassfish.grizzly.http.server.NetworkListener;
+import org.jspecify.annotations.Nullable;
+
+/** Answers 403 to plain HTTP at a port that speaks TLS, except for health probes, which often know no certificate. */
+public final class HttpsGate extends BaseFilter {
+    private final RouteTable routes;
+    private final AuditLog audit;
+    private final @Nullable AccessControl access;
+    private final FilterRefusals refusals;
+
+    public HttpsGate(RouteTable routes, AuditLog audit, @Nullable AccessControl access, FilterRefusals refusals) {
+        this.routes = routes;
+        this.audit = audit;
+        this.access = access;
+        this.refusals = refusals;
+    }
+
+    public void install(NetworkListener listener) {
+        listener.registerAddOn(
+                (networkListener, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class) + 1, this));
+    }
+
+    @Override
+    public NextAction handleRead(FilterChainContext context) {
+        if (!(context.getMessage() instanceof HttpContent content)
+                || !(content.getHttpHeader() instanceof HttpRequestPacket request)
+                || request.isSecure()
+                || routes.of(request).isForAnyone()) {
+            return context.getInvokeAction();
+        }
+        Problem why = new Problem(
+                403, "TLS required", "this port speaks TLS: use https, and replace a secret that was sent without it");
+        AccessJournal.refused(audit, request, AccessJournal.claimedName(request, access), why);
+        return refusals.refuse(context, request, why.reply());
+    }
+}

@@ -1,0 +1,155 @@
+package io.rollcall.server.platform.http.jersey;
+
+import io.rollcall.server.platform.http.guard.RequestAuthor;
+import io.rollcall.server.platform.http.reply.AsyncResponses;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.reply.ReplySender;
+import io.rollcall.server.platform.http.route.RawPath;
+import io.rollcall.server.platform.http.route.RouteHandler;
+import io.rollcall.server.registry.history.ChangeAuthor;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.container.ContainerResponseContext;
+import jakarta.ws.rs.container.ContainerResponseFilter;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.SecurityContext;
+import java.net.URI;
+import java.security.Principal;
+import java.util.function.Function;
+import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.server.Response;
+import org.glassfish.grizzly.http.util.MimeHeaders;
+import org.glassfish.jersey.internal.MapPropertiesDelegate;
+import org.glassfish.jersey.internal.inject.AbstractBinder;
+import org.glassfish.jersey.server.ApplicationHandler;
+import org.glassfish.jersey.server.ContainerRequest;
+import org.glassfish.jersey.server.ContainerResponse;
+import org.glassfish.jersey.server.ResourceConfig;
+import org.glassfish.jersey.server.model.Parameter;
+import org.glassfish.jersey.server.spi.Container;
+import org.glassfish.jersey.server.spi.internal.ResourceMethodInvocationHandlerProvider;
+import org.glassfish.jersey.server.spi.internal.ValueParamProvider;
+import org.jspecify.annotations.Nullable;
+
+/** Passes requests to Jersey, whose own adapter does not support requests that are already suspended. */
+public final class JerseyHandler implements Container, RouteHandler {
+    /** The host in Jersey's URIs. No resource uses the host that a client sent, which may be invalid in a URI. */
+    private static final String HERE = "http://localhost";
+
+    private static final URI BASE = URI.create(HERE + "/");
+
+    private final ApplicationHandler resources;
+    private final AsyncResponses later;
+    private final ReplySender sender;
+
+    public JerseyHandler(ResourceConfig resources, AsyncResponses later, ReplySender sender) {
+        this.later = later;
+        this.sender = sender;
+        this.resources = new ApplicationHandler(resources.register(new LargeBodies()), new AbstractBinder() {
+            @Override
+            protected void configure() {
+                bind(later).to(ResourceMethodInvocationHandlerProvider.class);
+                bind(new RequestParameter()).to(ValueParamProvider.class);
+            }
+        });
+    }
+
+    public void start() {
+        resources.onStartup(this);
+    }
+
+    public void end() {
+        resources.onShutdown(this);
+    }
+
+    @Override
+    public @Nullable Reply answer(Request request, Response response, byte[] body) {
+        ContainerRequest asked = new ContainerRequest(
+                BASE,
+                uri(request),
+                request.getMethod().getMethodString(),
+                new Sender(request),
+                new MapPropertiesDelegate(),
+                resources.getConfiguration());
+        MimeHeaders headers = request.getRequest().getHeaders();
+        for (int i = 0; i < headers.size(); i++) {
+            asked.header(headers.getName(i).toString(), headers.getValue(i).toString());
+        }
+        asked.setWriter(new JerseyResponse(request, response, body, later, sender));
+        ChangeAuthor.run(() -> RequestAuthor.of(request.getRequest()), () -> resources.handle(asked));
+        return null;
+    }
+
+    private static URI uri(Request request) {
+        String query = request.getQueryString();
+        String path = HERE + request.getRequestURI();
+        return URI.create(query == null ? path : path + "?" + RawPath.encoded(query));
+    }
+
+    @Override
+    public ResourceConfig getConfiguration() {
+        return resources.getConfiguration();
+    }
+
+    @Override
+    public ApplicationHandler getApplicationHandler() {
+        return resources;
+    }
+
+    @Override
+    public void reload() {
+        throw new UnsupportedOperationException("the resources are those of the start");
+    }
+
+    @Override
+    public void reload(ResourceConfig configuration) {
+        reload();
+    }
+
+    private static final class LargeBodies implements ContainerResponseFilter {
+        @Override
+        public void filter(ContainerRequestContext asked, ContainerResponseContext answer) {
+            ((JerseyResponse) ((ContainerRequest) asked).getResponseWriter()).takeOver((ContainerResponse) answer);
+        }
+    }
+
+    /** The security context that Jersey requires. No resource uses it. */
+    private record Sender(Request request) implements SecurityContext {
+        @Override
+        public @Nullable Principal getUserPrincipal() {
+            return request.getUserPrincipal();
+        }
+
+        @Override
+        public boolean isUserInRole(String role) {
+            return false;
+        }
+
+        @Override
+        public boolean isSecure() {
+            return request.isSecure();
+        }
+
+        @Override
+        public @Nullable String getAuthenticationScheme() {
+            return request.getAuthType();
+        }
+    }
+
+    /** Injects Grizzly's request, and the body, which has been read already. */
+    private static final class RequestParameter implements ValueParamProvider {
+        @Override
+        public @Nullable Function<ContainerRequest, ?> getValueProvider(Parameter parameter) {
+            if (parameter.getRawType() == Request.class && parameter.isAnnotationPresent(Context.class)) {
+                return asked -> ((JerseyResponse) asked.getResponseWriter()).request();
+            }
+            return parameter.getRawType() == byte[].class && parameter.getSource() == Parameter.Source.ENTITY
+                    ? asked -> ((JerseyResponse) asked.getResponseWriter()).body()
+                    : null;
+        }
+
+        @Override
+        public PriorityType getPriority() {
+            return Priority.HIGH;
+        }
+    }
+}

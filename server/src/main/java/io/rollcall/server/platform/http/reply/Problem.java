@@ -1,0 +1,112 @@
+package io.rollcall.server.platform.http.reply;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.http.wire.StrictCodec;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A problem document (RFC 9457). All problems of a kind have the same title.
+ *
+ * @param keepsConnection whether the connection stays open after a 503, which otherwise closes it
+ */
+public record Problem(int status, String title, String detail, int retrySeconds, boolean keepsConnection) {
+    /** Maximum length in characters. A detail can quote long texts from the request. */
+    private static final int LONGEST_DETAIL = 300;
+
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    /** The type of problems that their title describes completely. */
+    public static final String TYPE = "about:blank";
+
+    public Problem {
+        detail = Excerpt.of(detail, LONGEST_DETAIL);
+    }
+
+    public Problem(int status, String title, String detail, int retrySeconds) {
+        this(status, title, detail, retrySeconds, false);
+    }
+
+    public Problem(int status, String title, String detail) {
+        this(status, title, detail, 0);
+    }
+
+    public static Problem badRequest(String detail) {
+        return new Problem(400, "Bad request", detail);
+    }
+
+    public static Problem notFound() {
+        return new Problem(404, "Not Found", "there is nothing at this path");
+    }
+
+    public static Problem wrongMethod(Collection<String> allowed) {
+        return new Problem(405, "Method Not Allowed", "this path takes " + String.join(", ", allowed));
+    }
+
+    public static Problem tooLarge(int mostBytes) {
+        return new Problem(413, "Body too large", "the body has more than " + mostBytes + " bytes");
+    }
+
+    /** The client should use another node, or try again soon. */
+    public static Problem notReady(String why) {
+        return new Problem(503, "Not ready", why, 2);
+    }
+
+    /** The node still serves renewals and reads, also on this connection. */
+    public static Problem registryFull(String why) {
+        return new Problem(503, "Registry full", why, 30, true);
+    }
+
+    public static Problem overloaded(String why) {
+        return new Problem(503, "Overloaded", why + "; try again", 1);
+    }
+
+    public static Problem tooManyRequests() {
+        return overloaded("too many requests are waiting");
+    }
+
+    public static Problem internal() {
+        return new Problem(500, "Internal error", "a fault of this server; its log has the details");
+    }
+
+    public String text() {
+        JsonStringEncoder encoder = JsonStringEncoder.getInstance();
+        return "{\"type\":\"" + TYPE + "\",\"title\":\"" + String.valueOf(encoder.quoteAsString(title))
+                + "\",\"status\":" + status + ",\"detail\":\"" + String.valueOf(encoder.quoteAsString(detail)) + "\"}";
+    }
+
+    public Response response() {
+        byte[] body = text().getBytes(StandardCharsets.UTF_8);
+        Response.ResponseBuilder response =
+                Response.status(status).type(CONTENT_TYPE).header("Content-Length", body.length);
+        headers().forEach(response::header);
+        return response.entity(body).build();
+    }
+
+    private Map<String, String> headers() {
+        Map<String, String> headers = new LinkedHashMap<>();
+        if (retrySeconds > 0) {
+            headers.put("Retry-After", String.valueOf(retrySeconds));
+        }
+        if (keepsConnection) {
+            headers.put("Connection", StrictCodec.KEEP_ALIVE);
+        }
+        return headers;
+    }
+
+    /** The response outside Jersey. */
+    public Reply.Whole reply() {
+        return reply(Map.of());
+    }
+
+    public Reply.Whole reply(Map<String, String> more) {
+        Map<String, String> headers = new LinkedHashMap<>(more);
+        headers.putAll(headers());
+        headers.put("Content-Type", CONTENT_TYPE);
+        return Reply.of(status, headers, text().getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,165 @@
+package io.rollcall.server.platform.http.reply;
+
+import io.rollcall.server.platform.http.HttpServer;
+import io.rollcall.server.platform.http.connections.ConnectionMemory;
+import io.rollcall.server.platform.http.connections.UnreadData;
+import io.rollcall.server.platform.http.wire.StrictCodec;
+import io.rollcall.server.platform.http.workers.Workers;
+import java.io.IOException;
+import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.WriteHandler;
+import org.glassfish.grizzly.filterchain.FilterChainContext;
+import org.glassfish.grizzly.http.HttpContent;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.HttpResponsePacket;
+import org.glassfish.grizzly.http.HttpServerFilter;
+import org.glassfish.grizzly.http.Method;
+import org.glassfish.grizzly.http.io.NIOOutputStream;
+import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.server.Response;
+import org.glassfish.grizzly.http.util.FastHttpDateFormat;
+import org.glassfish.grizzly.http.util.Header;
+import org.glassfish.grizzly.http.util.HttpStatus;
+import org.glassfish.grizzly.memory.Buffers;
+import org.glassfish.grizzly.memory.MemoryManager;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
+public record ReplySender(Workers workers, InFlight inFlight) {
+    private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
+
+    /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
+    public static final int USUAL_BYTES = 262_144;
+
+    /** Send buffer in bytes for large replies, which need a third more processor time with the usual one. */
+    private static final int LARGE_SEND_BUFFER = 524_288;
+
+    /** Sets the {@code Date} header (RFC 9110). Grizzly sets it too late, and drops it as an invalid trailer. */
+    public static void date(HttpResponsePacket response) {
+        response.getHeaders().setValue(Header.Date).setBytes(FastHttpDateFormat.getCurrentDateBytes());
+    }
+
+    /** Sends a reply on any thread, and ends the request once the client has read enough of it. */
+    public void send(Request request, Response response, Reply reply) {
+        if (reply instanceof Reply.Streamed streamed) {
+            if (request.getMethod() == Method.HEAD) {
+                streamed.headers().forEach(response::setHeader);
+                finish(response);
+            } else {
+                new LargeReplies(this, request, response).stream(streamed);
+            }
+            return;
+        }
+        NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
+        Reply.Whole whole = (Reply.Whole) reply;
+        NIOOutputStream out = response.getNIOOutputStream();
+        // Grizzly blocks in write() unless canWrite() was called directly before. A part of the previous answer may
+        // still be queued, but not more than canWrite() allows.
+        out.canWrite();
+        // Refuse only reads: the client must learn the result of a change.
+        if (whole.length() > USUAL_BYTES && request.getMethod() == Method.GET) {
+            UnreadData unread = ConnectionMemory.of(connection).unread();
+            if (!unread.hasRoomFor(whole.array())) {
+                whole = Problem.overloaded(unread.refuse()).reply();
+            }
+        }
+        response.setStatus(whole.status());
+        whole.headers().forEach(response::setHeader);
+        if (whole.status() != HttpStatus.NO_CONTENT_204) {
+            response.setContentLength(whole.length());
+        }
+        if (whole.length() > HttpServer.SEND_BUFFER && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
+            connection.setWriteBufferSize(LARGE_SEND_BUFFER);
+        }
+        boolean hasBody = whole.length() > 0 && request.getMethod() != Method.HEAD;
+        if (hasBody && request.isSecure() && whole.length() > HttpServer.SEND_BUFFER) {
+            new LargeReplies(this, request, response).encrypt(whole);
+            return;
+        }
+        try {
+            if (hasBody) {
+                out.write(Buffers.wrap(
+                        MemoryManager.DEFAULT_MEMORY_MANAGER, whole.body().duplicate()));
+            }
+        } catch (IOException gone) {
+            log.debug("a client is gone", gone);
+        }
+        endOnceRead(connection, response);
+    }
+
+    /** Sends a reply from a filter. The codec then reads the rest of the request's body. */
+    public static void sendFromFilter(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply) {
+        HttpResponsePacket response = request.getResponse();
+        response.setStatus(reply.status());
+        date(response);
+        reply.headers().forEach(response::setHeader);
+        if (reply.status() != HttpStatus.NO_CONTENT_204) {
+            response.setContentLength(reply.length());
+        }
+        Buffer body = reply.length() == 0
+                ? Buffers.EMPTY_BUFFER
+                : Buffers.wrap(context.getMemoryManager(), reply.body().duplicate());
+        context.write(HttpContent.builder(response).content(body).last(true).build());
+        context.notifyDownstream(HttpServerFilter.RESPONSE_COMPLETE_EVENT);
+    }
+
+    /** Refuses a request from a filter, and ends its connection. The rest of the body may take {@code bodyMillis}. */
+    public static void refuseFromFilter(
+            FilterChainContext context, HttpRequestPacket request, Reply.Whole refusal, long bodyMillis) {
+        request.getResponse().setHeader(Header.Connection, "close");
+        StrictCodec.endWithin(context.getConnection(), bodyMillis);
+        sendFromFilter(context, request, refusal);
+    }
+
+    /** Ends a request whose answer is written, once the client has read enough of it. */
+    void endOnceRead(NIOConnection connection, Response response) {
+        connection.setMaxAsyncWriteQueueSize(USUAL_BYTES);
+        NIOOutputStream out = response.getNIOOutputStream();
+        if (!out.canWrite()) {
+            StalledClientCheck.begin(connection, response, inFlight);
+        }
+        if (response.isSuspended()) {
+            out.notifyCanWrite(new WriteHandler() {
+                @Override
+                public void onWritePossible() {
+                    finish(response);
+                }
+
+                @Override
+                public void onError(Throwable gone) {
+                    finish(response);
+                }
+            });
+        }
+    }
+
+    /** Logs a failure and answers 500, or closes the connection if a part of the answer has been sent. */
+    public void fail(Request request, Response response, Throwable failure) {
+        if (request.getRequest().getConnection().isOpen()) {
+            log.error(
+                    "{} {} failed on a fault of this server; please report it",
+                    request.getMethod(),
+                    request.getRequestURI(),
+                    failure);
+        } else {
+            log.debug("a client went away before it had its answer", failure);
+        }
+        if (!response.isCommitted()) {
+            response.reset();
+            date(response.getResponse());
+            send(request, response, Problem.internal().reply());
+        } else {
+            // The client must not take a partial answer for a complete one.
+            request.getRequest().getConnection().closeSilently();
+            finish(response);
+        }
+    }
+
+    public static void finish(Response response) {
+        if (response.isSuspended()) {
+            response.resume();
+        }
+    }
+}

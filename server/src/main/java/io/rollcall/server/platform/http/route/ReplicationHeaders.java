@@ -1,0 +1,16 @@
+package io.rollcall.server.platform.http.route;
+
+import org.glassfish.grizzly.http.HttpRequestPacket;
+
+/** The headers by which a Eureka server marks a replicated request, which the receiver must not replicate again. */
+public final class ReplicationHeaders {
+    public static final String EUREKA = "x-netflix-discovery-replication";
+    public static final String SHORT = "X-Replication";
+
+    private ReplicationHeaders() {}
+
+    /** Whether a request has such a header, with exactly the value {@code true}. */
+    public static boolean mark(HttpRequestPacket request) {
+        return "true".equals(request.getHeader(EUREKA)) || "true".equals(request.getHeader(SHORT));
+    }
+}

@@ -1,0 +1,31 @@
+package io.rollcall.server.platform.http.route;
+
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** Declares how requests of a route are treated. The server does not start if a resource method has none. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface RoutePolicy {
+    Role role();
+
+    /** Whether Eureka servers send this request, too. With {@link ReplicationHeaders} it needs {@link Role#EUREKA}. */
+    boolean replicated() default false;
+
+    WorkerPool pool();
+
+    /** Whether the answer never waits. Without a body, the request then needs no worker and is never refused. */
+    boolean immediate() default false;
+
+    BodyLimit body() default BodyLimit.DOCUMENT;
+
+    /** Whether the answer contains instances, so that the node must first have synchronized with the others. */
+    boolean needsSync() default false;
+
+    /** Answers the frequent requests of this route without its resource; {@code FastPath.class} stands for none. */
+    Class<? extends FastPath> fastPath() default FastPath.class;
+}

@@ -1,0 +1,99 @@
+package io.rollcall.server.platform.tls;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.CertificatesInUse;
+import io.rollcall.client.tls.IdentityFiles;
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/** The certificates with which a node serves clients, and those that it accepts from other nodes. */
+public final class TlsFiles {
+    private final Optional<IdentityFiles> identity;
+    private final Optional<TrustedFile> trusted;
+    private final LookedUpNames peers;
+
+    private TlsFiles(Optional<IdentityFiles> identity, Optional<TrustedFile> trusted, LookedUpNames peers) {
+        this.identity = identity;
+        this.trusted = trusted;
+        this.peers = peers;
+    }
+
+    /**
+     * Reads the files, which must be usable now.
+     *
+     * @throws InvalidConfigException if a file cannot be used, or one of two that go together is missing
+     */
+    public static TlsFiles open(Config config) {
+        Optional<Path> key = config.get(Keys.TLS_KEY_FILE);
+        Optional<Path> certificates = config.get(Keys.TLS_CERTIFICATES_FILE);
+        if (key.isPresent() != certificates.isPresent()) {
+            throw new InvalidConfigException(
+                    "tls.key-file and tls.certificates-file go together; give both for TLS, or none");
+        }
+        try {
+            return new TlsFiles(
+                    key.isPresent() && certificates.isPresent()
+                            ? Optional.of(IdentityFiles.open(key.get(), certificates.get()))
+                            : Optional.empty(),
+                    trusted(config, Keys.TLS_TRUSTED_FILE),
+                    LookedUpNames.of(config));
+        } catch (UnusableFileException unusable) {
+            boolean isKey = key.filter(unusable.file()::equals).isPresent();
+            throw refused(config, isKey ? Keys.TLS_KEY_FILE : Keys.TLS_CERTIFICATES_FILE, unusable);
+        }
+    }
+
+    /** Reads the authorities that a setting names; empty if it is not set. */
+    public static Optional<TrustedFile> trusted(Config config, Key<Optional<Path>> key) {
+        try {
+            Optional<Path> file = config.get(key);
+            return file.isPresent() ? Optional.of(TrustedFile.open(file.get())) : Optional.empty();
+        } catch (UnusableFileException unusable) {
+            throw refused(config, key, unusable);
+        }
+    }
+
+    private static InvalidConfigException refused(Config config, Key<?> key, UnusableFileException unusable) {
+        return new InvalidConfigException(
+                key.name() + " (from " + config.setting(key).source() + "): " + unusable.getMessage());
+    }
+
+    /** Looks at the files every 10 s. The loop may block for the time of a slow disk. */
+    public void watch(Loop loop) {
+        identity.ifPresent(files -> files.watch(loop, loop::execute));
+        trusted.ifPresent(file -> file.watch(loop, loop::execute));
+    }
+
+    /** Looks at the files now. Blocks. */
+    public void refresh() {
+        identity.ifPresent(IdentityFiles::refresh);
+        trusted.ifPresent(TrustedFile::refresh);
+    }
+
+    /** The certificate of this node; empty if it serves plain HTTP. */
+    public Optional<IdentityFiles> identity() {
+        return identity;
+    }
+
+    /** The certificates that this node shows now; empty if it serves plain HTTP. */
+    public CertificatesInUse chain() {
+        return identity.map(IdentityFiles::inUse).orElse(CertificatesInUse.NONE);
+    }
+
+    /** The CAs that this node accepts from other nodes now; empty if it trusts those of Java. */
+    public CertificatesInUse authorities() {
+        return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
+    }
+
+    /** The context for connections to other nodes; empty to trust the authorities of Java. */
+    public Optional<SSLContext> outgoing() {
+        return trusted.map(file -> file.context(peers::areIn));
+    }
+}

@@ -1,0 +1,74 @@
+package io.rollcall.server.protocol;
+
+import io.rollcall.server.platform.http.reply.ProblemException;
+import java.text.ParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import org.glassfish.jersey.message.internal.AcceptableMediaType;
+import org.glassfish.jersey.message.internal.HttpHeaderReader;
+
+/** The media types in an {@code Accept} header, with their weights (RFC 9110, 12.5.1). */
+public record AcceptedTypes(List<AcceptableMediaType> ranges) {
+    /** Specificity of a range that names the type; {@code application/*} has 2, and {@code *}{@code /*} has 1. */
+    private static final int NAMED = 3;
+
+    /** Reads an {@code Accept} header. Letter case does not matter, and {@code *} means {@code *}{@code /*}. */
+    public static AcceptedTypes read(String accept) {
+        try {
+            return new AcceptedTypes(HttpHeaderReader.readAcceptMediaType(accept.toLowerCase(Locale.ROOT)));
+        } catch (ParseException broken) {
+            throw ProblemException.badRequest(
+                    "Accept is a list of media types, such as application/json, application/xml;q=0.5");
+        }
+    }
+
+    /** The preference for any JSON type: a client that accepts {@code application/hal+json} can read plain JSON. */
+    public int json() {
+        return preference(range -> range.getSubtype().contains("json"));
+    }
+
+    public int xml() {
+        return preference(range -> isNamed(range, "application", "xml"));
+    }
+
+    public int eventStream() {
+        return preference(range -> isNamed(range, "text", "event-stream"));
+    }
+
+    public int openMetrics() {
+        return preference(range -> isNamed(range, "application", "openmetrics-text"));
+    }
+
+    public int plainText() {
+        return preference(range -> isNamed(range, "text", "plain"));
+    }
+
+    private static boolean isNamed(AcceptableMediaType range, String type, String subtype) {
+        return range.getType().equals(type) && range.getSubtype().equals(subtype);
+    }
+
+    /**
+     * The preference for a type: its weight in the most specific range that matches it; 0 if the type is not accepted.
+     * Of two types with the same weight, a named one has the higher preference.
+     */
+    private int preference(Predicate<AcceptableMediaType> names) {
+        int best = 0;
+        int weight = 0;
+        for (AcceptableMediaType range : ranges) {
+            int specificity = names.test(range) ? NAMED : wildcardSpecificity(range);
+            if (specificity > best || (specificity == best && best > 0 && range.getQuality() > weight)) {
+                best = specificity;
+                weight = range.getQuality();
+            }
+        }
+        return weight == 0 ? 0 : 2 * weight + (best == NAMED ? 1 : 0);
+    }
+
+    private static int wildcardSpecificity(AcceptableMediaType range) {
+        if (!range.isWildcardSubtype()) {
+            return 0;
+        }
+        return range.isWildcardType() ? 1 : range.getType().equals("application") ? 2 : 0;
+    }
+}

@@ -1,0 +1,85 @@
+package io.rollcall.server.protocol;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Creates responses in JSON, except those in Eureka's format. */
+public final class JsonResponse {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private JsonResponse() {}
+
+    /** Code that writes JSON. */
+    @FunctionalInterface
+    public interface Writer<T> {
+        void write(T value) throws IOException;
+    }
+
+    /** Creates a response with status 200 and one JSON object. {@code fields} writes its fields, twice if it is large. */
+    public static Response of(Writer<JsonGenerator> fields) {
+        return json(DocumentResponse.of(out -> {
+            try (JsonGenerator json = JSON.createGenerator(out)) {
+                json.writeStartObject();
+                fields.write(json);
+                json.writeEndObject();
+            }
+        }));
+    }
+
+    /** Creates a response with status 200 and a JSON document. */
+    public static Response of(byte[] document) {
+        return json(Response.ok(document).header("Content-Length", document.length));
+    }
+
+    private static Response json(Response.ResponseBuilder response) {
+        return response.header("Content-Type", "application/json")
+                .header("Cache-Control", "no-store")
+                .header("X-Content-Type-Options", "nosniff")
+                .build();
+    }
+
+    /** Writes a field with a list of objects. */
+    public static <T> void writeObjects(JsonGenerator json, String name, Iterable<T> elements, Writer<T> fields)
+            throws IOException {
+        json.writeArrayFieldStart(name);
+        for (T element : elements) {
+            json.writeStartObject();
+            fields.write(element);
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    /** Writes a field with a list of strings. */
+    public static void writeStrings(JsonGenerator json, String name, Iterable<String> strings) throws IOException {
+        json.writeArrayFieldStart(name);
+        for (String string : strings) {
+            json.writeString(string);
+        }
+        json.writeEndArray();
+    }
+
+    /** Writes a field with a whole number or null. */
+    public static void writeNumber(JsonGenerator json, String name, @Nullable Number number) throws IOException {
+        if (number == null) {
+            json.writeNullField(name);
+        } else {
+            json.writeNumberField(name, number.longValue());
+        }
+    }
+
+    /** Writes a field with an object of numbers, sorted by their names. */
+    public static <K extends Comparable<K>> void writeCounts(
+            JsonGenerator json, String name, Map<K, ? extends Number> counts) throws IOException {
+        json.writeObjectFieldStart(name);
+        for (Map.Entry<K, ? extends Number> count : new TreeMap<K, Number>(counts).entrySet()) {
+            json.writeNumberField(count.getKey().toString(), count.getValue().longValue());
+        }
+        json.writeEndObject();
+    }
+}

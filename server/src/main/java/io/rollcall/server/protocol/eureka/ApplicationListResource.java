@@ -1,0 +1,88 @@
+package io.rollcall.server.protocol.eureka;
+
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.DirectResource;
+import io.rollcall.server.platform.http.route.FastPath;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.view.Rendering;
+import io.rollcall.server.registry.watch.Pollers;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.Path;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.util.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Eureka's routes for the full list and the delta, in every format. Most clients poll them. */
+@Path(EurekaApi.BASE + "/apps")
+public record ApplicationListResource(RegistryReader reader, Pollers pollers, boolean deltaEnabled)
+        implements DirectResource {
+    @GET
+    @HEAD
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedList.class)
+    public Reply all(Request request, byte[] body) {
+        return render(Query.ALL, request.getRequest());
+    }
+
+    @GET
+    @HEAD
+    @Path("delta")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedDelta.class)
+    public Reply delta(Request request, byte[] body) {
+        // After a 403, clients read the full list. Spring clients would try to decode a body, and stop refreshing.
+        return deltaEnabled ? render(Query.DELTA, request.getRequest()) : Reply.empty(403);
+    }
+
+    private Reply render(Query query, HttpRequestPacket request) {
+        countPoll(request);
+        Rendering rendering = Negotiation.list(request);
+        return Negotiation.reply(Objects.requireNonNull(reader.read(query, rendering)), rendering);
+    }
+
+    /** Answers a plain read in JSON; null if the read is not plain or the cache has no current answer. */
+    private Reply.@Nullable Whole cached(Query query, HttpRequestPacket request, int mostBytes) {
+        String accept = request.getHeader(Header.Accept);
+        if (accept == null
+                || !Negotiation.isPlainJson(accept)
+                || request.getContentLength() > 0
+                || request.requiresAcknowledgement()
+                || request.containsHeader(Header.TransferEncoding)
+                || !request.getQueryStringDC().isNull()) {
+            return null;
+        }
+        Rendering rendering = Negotiation.list(request);
+        if (!(reader.ready(query, rendering) instanceof Answer.Whole whole) || whole.length() > mostBytes) {
+            return null;
+        }
+        countPoll(request);
+        return Negotiation.reply(whole, rendering);
+    }
+
+    private void countPoll(HttpRequestPacket request) {
+        if (request.getConnection().getPeerAddress() instanceof InetSocketAddress peer) {
+            pollers.polled(peer.getAddress());
+        }
+    }
+
+    record CachedList(ApplicationListResource lists) implements FastPath {
+        @Override
+        public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
+            return lists.cached(Query.ALL, request, mostBytes);
+        }
+    }
+
+    record CachedDelta(ApplicationListResource lists) implements FastPath {
+        @Override
+        public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
+            return lists.deltaEnabled ? lists.cached(Query.DELTA, request, mostBytes) : null;
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.rollcall.server.protocol.eureka;
+
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.protocol.AcceptedTypes;
+import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.view.Rendering;
+import jakarta.ws.rs.core.Response;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.Header;
+import org.glassfish.grizzly.http.util.HttpStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the format of an answer by Eureka's rules, and creates the response in that format. Pure functions. */
+final class Negotiation {
+    private static final Pattern GZIP_REFUSED = Pattern.compile("gzip *; *q=0(\\.0*)? *(,|$)");
+
+    private Negotiation() {}
+
+    /** Whether a header names JSON and has no weights: lists are then JSON, and the header need not be parsed. */
+    static boolean isPlainJson(String accept) {
+        return accept.contains("json") && accept.indexOf(';') < 0;
+    }
+
+    /** The format of a single instance. Of JSON and XML with the same weight, the one that is named first. */
+    static Rendering.Format instanceFormat(@Nullable String accept) {
+        String types = accept == null ? "" : accept.toLowerCase(Locale.ROOT);
+        int json = types.indexOf("application/json");
+        return format(types, json >= 0 && json < types.indexOf("application/xml"));
+    }
+
+    /** @param jsonFirst whether JSON is sent if the preference for both is the same */
+    private static Rendering.Format format(String accept, boolean jsonFirst) {
+        if (accept.isBlank()) {
+            return Rendering.Format.XML;
+        }
+        AcceptedTypes accepted = AcceptedTypes.read(accept);
+        int json = accepted.json();
+        int xml = accepted.xml();
+        if (json == 0 && xml == 0) {
+            throw new ProblemException(
+                    406, "Not acceptable", "this is answered as application/json or application/xml");
+        }
+        return json > xml || (json == xml && jsonFirst) ? Rendering.Format.JSON : Rendering.Format.XML;
+    }
+
+    /** The form of a list. Widely used clients rely on XML if they send no {@code Accept} header. */
+    static Rendering list(HttpRequestPacket request) {
+        String encoding = request.getHeader(Header.AcceptEncoding);
+        boolean gzip = encoding != null
+                && encoding.contains("gzip")
+                && !GZIP_REFUSED.matcher(encoding).find();
+        String accept = request.getHeader(Header.Accept);
+        String types = accept == null ? "" : accept;
+        Rendering.Format format = isPlainJson(types)
+                ? Rendering.Format.JSON
+                : format(types, types.toLowerCase(Locale.ROOT).contains("json"));
+        return new Rendering(format, "compact".equalsIgnoreCase(request.getHeader("X-Eureka-Accept")), gzip);
+    }
+
+    /** The headers of an answer, except those that depend on its content. */
+    private static Map<String, String> headers(Rendering rendering) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Content-Type", rendering.format().contentType());
+        headers.put("Vary", "Accept, Accept-Encoding, X-Eureka-Accept");
+        if (rendering.gzip()) {
+            headers.put("Content-Encoding", "gzip");
+        }
+        return headers;
+    }
+
+    static Reply reply(Answer answer, Rendering rendering) {
+        return answer instanceof Answer.Whole whole
+                ? reply(whole, rendering)
+                : new Reply.Streamed(headers(rendering), answer::writeTo);
+    }
+
+    static Reply.Whole reply(Answer.Whole whole, Rendering rendering) {
+        return new Reply.Whole(HttpStatus.OK_200, headers(rendering), whole.bytes());
+    }
+
+    static Response response(Answer answer, Rendering rendering) {
+        // Without a type, Jersey would search for one that fits the entity.
+        return Response.ok(reply(answer, rendering))
+                .header("Content-Type", rendering.format().contentType())
+                .build();
+    }
+
+    static Response response(int status, byte[] body, Rendering.Format format) {
+        return Response.status(status)
+                .header("Content-Type", format.contentType())
+                .header("Content-Length", body.length)
+                .entity(body)
+                .build();
+    }
+}

@@ -1,0 +1,156 @@
+package io.rollcall.server.protocol.eureka;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.InstanceDraft;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.RegistryFullException;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.RequestOutcome;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.BodyLimit;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.RequestBodies;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.format.JsonBytes;
+import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.view.Rendering;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Receives batches from Eureka servers. A malformed batch changes nothing. */
+@Path(EurekaApi.BASE + "/peerreplication/batch")
+public record PeerReplicationResource(Registry registry, RegistryReader reader, InstantSource wall) {
+    private static final Logger log = LoggerFactory.getLogger(PeerReplicationResource.class);
+
+    private record Result(int status, @Nullable InstanceKey newer) {
+        static final Result OK = new Result(200, null);
+        static final Result NOT_FOUND = new Result(404, null);
+        static final Result NOT_READY = new Result(503, null);
+        static final Result FAILED = new Result(500, null);
+    }
+
+    @POST
+    @RoutePolicy(role = Role.EUREKA, pool = WorkerPool.BATCHES, body = BodyLimit.BATCH)
+    public Response batch(@Context Request request, byte[] body) {
+        RequestOrigin peer = registry.eurekaPeers().origin(Parameters.caller(request));
+        if (RequestBodies.format(request) != Rendering.Format.JSON) {
+            throw new ProblemException(415, "Unsupported media type", "a batch is application/json");
+        }
+        List<BatchItem> items = BatchItem.readAll(RequestBodies.document(request, body));
+        registry.eurekaPeers().countBatch(items.size(), body.length);
+        List<Result> results = new ArrayList<>(items.size());
+        Set<InstanceKey> registeredLast = new HashSet<>();
+        for (BatchItem item : items) {
+            results.add(carryOut(item, peer, registeredLast));
+        }
+        return Negotiation.response(200, json(results), Rendering.Format.JSON);
+    }
+
+    /** Renders the results after the last item: the sender adopts the instance that a conflict contains. */
+    private byte[] json(List<Result> results) {
+        JsonBytes json = new JsonBytes(64 + results.size() * 20).add("{\"responseList\":[");
+        String comma = "";
+        for (Result result : results) {
+            json.add(comma).add("{\"statusCode\":").add(result.status);
+            LiveInstance newer = result.newer == null ? null : registry.get(result.newer);
+            if (newer != null) {
+                json.add(",\"responseEntity\":").add(reader.entity(newer));
+            }
+            json.add('}');
+            comma = ",";
+        }
+        return json.add("]}").toArray();
+    }
+
+    /** @param registeredLast instances whose registration in this batch is newer than any cancel of them */
+    private Result carryOut(BatchItem item, RequestOrigin peer, Set<InstanceKey> registeredLast) {
+        try {
+            return switch (item.action()) {
+                case REGISTER -> register(item, peer, registeredLast);
+                case HEARTBEAT -> result(registry.renew(item.key(), item.checkedDirty(), item.claimedOverride(), peer));
+                // The sender orders a batch by waiting time, and can place a cancel behind a newer registration of the
+                // same instance. The action type of the instance shows the true order: a cancel changes it.
+                case CANCEL ->
+                    registeredLast.contains(item.key())
+                            ? Result.OK
+                            : result(registry.cancel(item.key(), peer).ofPeer());
+                case STATUS_UPDATE ->
+                    registry.get(item.key()) == null
+                            ? Result.NOT_FOUND
+                            : result(registry.setStatus(item.key(), item.requiredStatus(), item.checkedDirty(), peer)
+                                    .ofPeer());
+                case DELETE_STATUS_OVERRIDE ->
+                    result(registry.clearStatus(item.key(), item.fallbackStatus(), item.requiredDirty(), peer)
+                            .ofPeer());
+            };
+        } catch (InvalidInstanceException | RegistryFullException refused) {
+            log.debug("refused an item of a peer's batch: {}", words(refused));
+            return Result.FAILED;
+        } catch (RuntimeException fault) {
+            // Continue with the other items: the sender never repeats a batch that is answered with 500.
+            log.error("an item of a peer's batch failed on a fault of this server; please report it", fault);
+            return Result.FAILED;
+        }
+    }
+
+    private Result register(BatchItem item, RequestOrigin peer, Set<InstanceKey> registeredLast) {
+        InstanceDraft draft = item.instance();
+        if (draft == null) {
+            throw new InvalidInstanceException("Register of " + item.key() + " has no instanceInfo");
+        }
+        RegisteredInstance incoming;
+        try {
+            incoming = draft.registration(wall.millis());
+            incoming.key().requireAddressable();
+            String expected = item.key().app();
+            if (!incoming.key().app().equals(expected)) {
+                throw new InvalidInstanceException("Mismatched appName, expecting " + expected + " but was "
+                        + incoming.key().app());
+            }
+        } catch (InvalidInstanceException refused) {
+            // Netflix Eureka answers 200 here, and a peer only logs any other status.
+            log.warn("refused an instance in a peer's batch: {}", words(refused));
+            return Result.OK;
+        }
+        Result result = result(registry.register(incoming, peer).ofPeer());
+        if (draft.isMarked(ActionType.ADDED) || draft.isMarked(ActionType.MODIFIED)) {
+            registeredLast.add(incoming.key());
+        }
+        return result;
+    }
+
+    /** The message of an exception on one line: it contains text from the sender. */
+    private static String words(RuntimeException refused) {
+        return Excerpt.of(String.valueOf(refused.getMessage()), 300);
+    }
+
+    private Result result(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Done) {
+            return Result.OK;
+        }
+        if (outcome instanceof RequestOutcome.NotReady) {
+            return Result.NOT_READY;
+        }
+        return outcome instanceof RequestOutcome.Newer newer
+                ? new Result(409, newer.held().key())
+                : Result.NOT_FOUND;
+    }
+}

@@ -1,0 +1,20 @@
+package io.rollcall.server.protocol.eureka;
+
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.view.Rendering;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
+
+/** The status overrides, at the only path of the Netflix server that has no version. */
+@Path("serverinfo/statusoverrides")
+public record ServerInfoResource(RegistryReader reader) {
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    public Response overrides() {
+        return Negotiation.response(200, reader.overrides(), Rendering.Format.JSON);
+    }
+}

@@ -1,0 +1,59 @@
+package io.rollcall.server.protocol.eureka.servers;
+
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.registry.Caller;
+import java.net.InetAddress;
+import java.security.MessageDigest;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Recognises Eureka servers by credentials or address. A node that listens only on loopback trusts every caller.
+ * Thread-safe.
+ */
+final class EurekaTrust implements Predicate<Caller> {
+    /** Nodes of the first release send the byte order mark of their credentials file as a part of the user name. */
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private final boolean trustsAll;
+    private volatile Known known = new Known(Set.of(), List.of());
+
+    private record Known(Set<InetAddress> addresses, List<String> authorizations) {}
+
+    EurekaTrust(boolean trustsAll) {
+        this.trustsAll = trustsAll;
+    }
+
+    /** @param credentials values of the form {@code user:password} */
+    void update(Collection<InetAddress> addresses, Collection<String> credentials) {
+        known = new Known(
+                Set.copyOf(addresses),
+                credentials.stream()
+                        .flatMap(each -> Stream.of(each, BYTE_ORDER_MARK + each))
+                        .map(CredentialsFile::basic)
+                        .toList());
+    }
+
+    @Override
+    public boolean test(Caller caller) {
+        if (trustsAll) {
+            return true;
+        }
+        Known now = known;
+        InetAddress address = caller.address();
+        if (address != null && now.addresses.contains(address)) {
+            return true;
+        }
+        String shown = caller.authorization();
+        boolean right = false;
+        for (String authorization : shown == null ? List.<String>of() : now.authorizations) {
+            // Compare with all values in constant time, so that the duration reveals nothing about them.
+            right |= MessageDigest.isEqual(EurekaJson.utf8(authorization), EurekaJson.utf8(String.valueOf(shown)));
+        }
+        return right;
+    }
+}

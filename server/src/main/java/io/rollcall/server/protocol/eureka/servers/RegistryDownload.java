@@ -1,0 +1,139 @@
+package io.rollcall.server.protocol.eureka.servers;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Application;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.LimitedInputStream;
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.replication.eureka.EurekaTransport.RegistryCopy;
+import io.rollcall.server.protocol.peers.PeerHttpClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the full registry of a Eureka server. The answer may have hundreds of megabytes, a tenth of that with gzip. It
+ * is therefore parsed while it arrives, on a thread that blocks.
+ */
+final class RegistryDownload {
+    private static final Logger log = LoggerFactory.getLogger(RegistryDownload.class);
+
+    private static final Duration WITHIN = Duration.ofSeconds(60);
+    private static final Duration HEAD_WITHIN = Duration.ofSeconds(10);
+    /** Limit for the body, before and after decompression; enough for about 300,000 instances. */
+    private static final long MAX_BYTES = 512L << 20;
+
+    private final Supplier<HttpClient> http;
+    private final Executor reading;
+    private final Loop loop;
+
+    RegistryDownload(Supplier<HttpClient> http, Executor reading, Loop loop) {
+        this.http = http;
+        this.reading = reading;
+        this.loop = loop;
+    }
+
+    void start(URI from, Map<String, String> headers, Consumer<RegistryCopy> whenDone) {
+        AtomicBoolean done = new AtomicBoolean();
+        Consumer<RegistryCopy> once = copy -> {
+            if (done.compareAndSet(false, true)) {
+                whenDone.accept(copy);
+            }
+        };
+        try {
+            HttpRequest.Builder request = HttpRequest.newBuilder(from).timeout(HEAD_WITHIN);
+            headers.forEach(request::header);
+            AtomicReference<@Nullable InputStream> open = new AtomicReference<>();
+            CompletableFuture<HttpResponse<InputStream>> exchange =
+                    http.get().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            Loop.Timer cutOff = loop.after(WITHIN, () -> {
+                exchange.cancel(true);
+                close(open.get());
+                once.accept(RegistryCopy.failed("no whole answer within " + WITHIN.toSeconds() + " s"));
+            });
+            var unused = exchange.handleAsync(
+                    (response, failure) -> {
+                        try {
+                            if (response == null) {
+                                once.accept(RegistryCopy.failed(PeerHttpClient.why(failure)));
+                            } else {
+                                open.set(response.body());
+                                once.accept(read(response));
+                            }
+                        } finally {
+                            cutOff.cancel();
+                        }
+                        return null;
+                    },
+                    reading);
+        } catch (IllegalArgumentException | RejectedExecutionException unsendable) {
+            once.accept(RegistryCopy.failed("cannot be asked: " + unsendable.getMessage()));
+        }
+    }
+
+    private static void close(@Nullable InputStream open) {
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException already) {
+            log.debug("a connection to a Eureka server was closed already", already);
+        }
+    }
+
+    private static RegistryCopy read(HttpResponse<InputStream> response) {
+        LimitedInputStream body = new LimitedInputStream(response.body(), MAX_BYTES);
+        try (InputStream in = body) {
+            if (response.statusCode() != 200) {
+                return RegistryCopy.failed("it answers " + response.statusCode() + " to apps/: "
+                        + HttpEurekaTransport.explained(response.statusCode(), null));
+            }
+            boolean packed = response.headers()
+                    .firstValue("Content-Encoding")
+                    .filter("gzip"::equalsIgnoreCase)
+                    .isPresent();
+            InputStream plain = packed ? new LimitedInputStream(new GZIPInputStream(in, 65_536), MAX_BYTES) : in;
+            List<RegisteredInstance> instances = new ArrayList<>();
+            for (Application application : EurekaJson.readApplications(plain).applications()) {
+                application.instances().stream()
+                        .filter(RegistryDownload::isUsable)
+                        .forEach(instances::add);
+            }
+            return new RegistryCopy(instances, "", body.count());
+        } catch (MalformedDocumentException | IOException broken) {
+            return RegistryCopy.failed(
+                    "its answer to apps/ cannot be read: " + Excerpt.of(String.valueOf(broken.getMessage()), 200));
+        }
+    }
+
+    static boolean isUsable(RegisteredInstance instance) {
+        try {
+            instance.key().requireAddressable();
+            return true;
+        } catch (InvalidInstanceException unusable) {
+            log.warn("left an instance of a Eureka server out: {}", unusable.getMessage());
+            return false;
+        }
+    }
+}

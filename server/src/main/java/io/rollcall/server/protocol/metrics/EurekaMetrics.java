@@ -1,0 +1,34 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.replication.eureka.EurekaPeerView;
+import io.rollcall.server.protocol.eureka.servers.EurekaReport;
+
+/** The replication with Eureka servers. */
+record EurekaMetrics(EurekaReport report) implements MetricGroup {
+    @Override
+    public void read(MetricPage page) {
+        Metric up = page.gauge("registry_eureka_link_up", "1 if a Eureka server accepts batches", "peer");
+        Metric queue = page.gauge("registry_eureka_queue", "Changes that wait to be sent to a Eureka server", "peer");
+        Metric batches = page.counter("registry_eureka_batches_total", "Batches sent to a Eureka server", "peer");
+        Metric refused = page.counter(
+                "registry_eureka_items_refused_total",
+                "Items of these batches that a Eureka server refused; 404 and 409 to a heartbeat are repaired",
+                "peer",
+                "action",
+                "status");
+        for (EurekaPeerView peer : report.peers()) {
+            if (peer.link() != EurekaPeerView.Link.SELF) {
+                String address = peer.address().address();
+                up.add(peer.link() == EurekaPeerView.Link.UP ? 1 : 0, address);
+                queue.add(peer.queued(), address);
+                batches.add(peer.batches(), address);
+                peer.itemFailures().forEach((failure, count) -> {
+                    String[] actionAndStatus = failure.split(" ", 2);
+                    refused.add(count, address, actionAndStatus[0], actionAndStatus[1]);
+                });
+            }
+        }
+        page.counter("registry_eureka_items_received_total", "Items in the batches of Eureka servers")
+                .add(report.received().items());
+    }
+}

@@ -1,0 +1,37 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.ReplicationCounters;
+import io.rollcall.replication.lease.Protection;
+
+/** Leases that were renewed, that ended, and those that self-preservation keeps. */
+record LeaseMetrics(Replica replica) implements MetricGroup {
+    @Override
+    public void read(MetricPage page) {
+        ReplicationCounters counters = replica.counters();
+        page.counter(
+                        "registry_renewals_total",
+                        "Renewals of clients whose instances have their home here (home) or at another node (forwarded),"
+                                + " and those that other nodes forwarded to this one (batch)",
+                        "path")
+                .add(counters.of(ReplicationCounter.RENEWED_HOME), "home")
+                .add(counters.of(ReplicationCounter.RENEWED_FORWARDED), "forwarded")
+                .add(counters.of(ReplicationCounter.RENEWED_BATCH), "batch");
+        page.counter(
+                        "registry_leases_expired_total",
+                        "Instances removed without a cancellation: after their lease, or after their node was gone",
+                        "reason")
+                .add(counters.of(ReplicationCounter.EVICTED), "lease")
+                .add(counters.of(ReplicationCounter.ORPHANED), "orphan");
+        Protection protection = replica.protection();
+        page.gauge("registry_protection_active", "1 while self-preservation of this node holds evictions back")
+                .add(protection.active() ? 1 : 0);
+        Metric held = page.gauge(
+                "registry_instances_held",
+                "Instances that stay listed although nobody renews them, by the node that received their renewals",
+                "home");
+        held.add(protection.held().size(), replica.self().name());
+        protection.silentHomes().forEach(home -> held.add(home.held().size(), home.node()));
+    }
+}

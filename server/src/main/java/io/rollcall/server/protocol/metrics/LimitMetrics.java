@@ -1,0 +1,70 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.ReplicationCounters;
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.protocol.peers.PeerGate;
+import io.rollcall.server.protocol.peers.PeerRefusal;
+import io.rollcall.server.registry.watch.WatchHub;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** What limits, access control and TLS refused. */
+record LimitMetrics(
+        ReplicationCounters counters,
+        RequestTimes requests,
+        WatchHub watches,
+        Connections connections,
+        @Nullable AccessControl access,
+        @Nullable PeerGate gate)
+        implements MetricGroup {
+    private static final String PREFIX = "limits.";
+
+    /** Why the access file refuses a request, by the status of the answer. */
+    private static final Map<Integer, String> REASONS =
+            new TreeMap<>(Map.of(401, "credentials", 403, "role", 429, "wrong_passwords", 503, "busy"));
+
+    private long hits(Key<?> limit) {
+        return limit.equals(Keys.LIMIT_INSTANCES)
+                ? counters.of(ReplicationCounter.REFUSED_FULL)
+                : requests.limitHits(limit) + watches.limitHits(limit) + connections.limitHits(limit);
+    }
+
+    @Override
+    public void read(MetricPage page) {
+        Metric hits = page.counter(
+                "registry_limit_hits_total", "Refusals by a setting limits.*, whose name follows that prefix", "limit");
+        for (Key<?> limit : Keys.all()) {
+            if (limit.name().startsWith(PREFIX)) {
+                hits.add(hits(limit), limit.name().substring(PREFIX.length()));
+            }
+        }
+        page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
+                .add(connections.counters().getOrDefault("tlsHandshakesFailed", 0L));
+        page.gauge("registry_access_file_error", "1 while the access file has an error and an older version is in use")
+                .add(access != null && access.warning().isPresent() ? 1 : 0);
+        Metric failures = page.counter(
+                "registry_auth_failures_total",
+                "Requests refused by the access file, or for the cluster secret of a peer",
+                "reason");
+        if (access != null) {
+            Map<Integer, LongAdder> refusals = access.audit().refusals();
+            REASONS.forEach((status, reason) -> {
+                LongAdder count = refusals.get(status);
+                failures.add(count == null ? 0 : count.sum(), reason);
+            });
+        }
+        if (gate != null) {
+            for (PeerRefusal why : PeerRefusal.values()) {
+                failures.add(gate.refused(why), "peer_" + why.name().toLowerCase(Locale.ROOT));
+            }
+        }
+    }
+}

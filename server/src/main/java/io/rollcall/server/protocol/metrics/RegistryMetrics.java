@@ -1,0 +1,56 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.view.RegistryReader;
+import java.util.Locale;
+import java.util.Map;
+
+/** The size of the registry by status and application. */
+record RegistryMetrics(Registry registry, RegistryReader reader) implements MetricGroup {
+    /** With more applications, the metric that has a label for each would burden Prometheus. */
+    private static final int MOST_APPLICATIONS = 1_000;
+
+    @Override
+    public void read(MetricPage page) {
+        Map<String, StatusCounts> applications = reader.counts();
+        StatusCounts persistent = registry.entries().statuses();
+        Metric instances = page.gauge("registry_instances", "Instances that clients see", "mode", "status");
+        for (InstanceStatus status : InstanceStatus.values()) {
+            int all = applications.values().stream()
+                    .mapToInt(counts -> counts.of(status))
+                    .sum();
+            // The list may have changed between the two counts.
+            instances.add(Math.max(0, all - persistent.of(status)), "ephemeral", status.name());
+            instances.add(persistent.of(status), "persistent", status.name());
+        }
+        page.gauge("registry_applications", "Applications that clients see").add(applications.size());
+        page.gauge("registry_view_version", "Version of the list, which rises with each change")
+                .add(reader.version());
+        page.counter("registry_renderings_total", "Answers that were rendered, because no current one was cached")
+                .add(reader.renderings());
+        Metric renderTimes = page.histogram(
+                "registry_render_seconds",
+                "Time to render an answer that was not cached, with its compression",
+                "format");
+        reader.renderTimes()
+                .forEach((format, times) -> renderTimes.add(times, format.name().toLowerCase(Locale.ROOT)));
+        Metric byApplication = page.gauge(
+                "eureka_server_instances",
+                "Instances that clients see by application; no samples above " + MOST_APPLICATIONS + " applications",
+                "application",
+                "status");
+        if (applications.size() <= MOST_APPLICATIONS) {
+            applications.forEach((name, counts) -> addStatuses(byApplication, name, counts));
+        }
+    }
+
+    private static void addStatuses(Metric metric, String application, StatusCounts counts) {
+        for (InstanceStatus status : InstanceStatus.values()) {
+            if (counts.of(status) > 0) {
+                metric.add(counts.of(status), application, status.name());
+            }
+        }
+    }
+}

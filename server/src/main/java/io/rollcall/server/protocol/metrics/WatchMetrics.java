@@ -1,0 +1,19 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.server.registry.watch.WatchHub;
+
+/** The clients that watch the registry. */
+record WatchMetrics(WatchHub watches) implements MetricGroup {
+    @Override
+    public void read(MetricPage page) {
+        int polls = watches.polls();
+        page.gauge("registry_watchers", "Clients that watch, by stream (sse) or long poll (poll)", "kind")
+                .add(Math.max(0, watches.watchers() - polls), "sse")
+                .add(polls, "poll");
+        page.gauge("registry_watchers_lagging", "Watchers that do not read what was sent to them", "kind")
+                .add(watches.lagging(false), "sse")
+                .add(watches.lagging(true), "poll");
+        page.histogram("registry_watch_delivery_seconds", "Time from a change until it was written to a watcher")
+                .add(watches.deliveries());
+    }
+}

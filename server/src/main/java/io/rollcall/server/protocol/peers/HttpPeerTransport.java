@@ -1,0 +1,164 @@
+package io.rollcall.server.protocol.peers;
+
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.PeerRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Sends signed messages to peers over HTTP/1.1. Accepts only answers that the peer signed for that request. */
+public final class HttpPeerTransport implements PeerTransport {
+    /** Size limit of an answer, compressed or not. */
+    public static final int MAX_ANSWER_BYTES = 64 << 20;
+
+    /** Beyond this number, all sessions are dropped, also those with addresses in use. A new one costs a hello. */
+    private static final int MAX_SESSIONS = 1_024;
+
+    private final Executor executor;
+    private final PeerHttpClient http;
+    private final ClusterSecret secret;
+    private final Supplier<NodeId> self;
+    private final RandomGenerator random;
+    private final int maxAnswerBytes;
+    private final Map<PeerAddress, OutgoingSession> sessions = new ConcurrentHashMap<>();
+
+    /**
+     * @param executor compresses and signs messages; two threads are enough
+     * @param self returns this node, whose incarnation may rise
+     * @param random cryptographically secure
+     */
+    public HttpPeerTransport(
+            PeerHttpClient http,
+            Executor executor,
+            ClusterSecret secret,
+            Supplier<NodeId> self,
+            RandomGenerator random,
+            int maxAnswerBytes) {
+        this.executor = executor;
+        this.http = http;
+        this.secret = secret;
+        this.self = self;
+        this.random = random;
+        this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    private static Duration timeout(PeerRequest.Kind kind) {
+        return switch (kind) {
+            case BATCH, FORWARD, DIGEST, TOLD, CLAIM -> Duration.ofSeconds(2);
+            case PULL, BUCKETS, REPAIR -> Duration.ofSeconds(10);
+        };
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
+    private record Message(
+            OutgoingSession session, URI to, PeerRequest.Kind kind, byte[] bytes, Consumer<PeerReply> whenDone) {}
+
+    private static String path(PeerRequest.Kind kind) {
+        return PeerHeaders.BASE + kind.path();
+    }
+
+    @Override
+    public void send(PeerAddress to, PeerRequest.Kind kind, byte[] request, Consumer<PeerReply> whenDone) {
+        try {
+            String base = to.address().replaceAll("/+$", "");
+            URI uri = URI.create(base + path(kind));
+            Message message = new Message(session(to, base), uri, kind, request, whenDone);
+            executor.execute(() -> send(message, true));
+        } catch (RejectedExecutionException ending) {
+            whenDone.accept(new PeerReply.Failed("this node is ending, or has too much to send"));
+        } catch (IllegalArgumentException noAddress) {
+            whenDone.accept(new PeerReply.Failed("not an address: " + noAddress.getMessage()));
+        }
+    }
+
+    private OutgoingSession session(PeerAddress to, String base) {
+        if (sessions.size() >= MAX_SESSIONS) {
+            sessions.clear();
+        }
+        return sessions.computeIfAbsent(
+                to, first -> new OutgoingSession(URI.create(base + PeerHeaders.HELLO), http, secret, self, random));
+    }
+
+    /** @param mayRepeat whether to open a new session and repeat the message if the peer forgot the session */
+    private void send(Message message, boolean mayRepeat) {
+        message.session.use(state -> {
+            if (state instanceof OutgoingSession.Open open) {
+                send(message, open, mayRepeat);
+            } else if (state instanceof OutgoingSession.Closed closed) {
+                message.whenDone.accept(closed.why());
+            }
+        });
+    }
+
+    private void send(Message message, OutgoingSession.Open open, boolean mayRepeat) {
+        PackedBody body = PackedBody.of(message.bytes);
+        long number = open.number().incrementAndGet();
+        Map<String, String> headers = headers(message, open, number, body);
+        http.send(message.to, headers, body.bytes(), timeout(message.kind), maxAnswerBytes, result -> {
+            if (mayRepeat && PeerErrors.isRefused(result, PeerRefusal.SESSION)) {
+                message.session.forget(open);
+                send(message, false);
+            } else {
+                message.whenDone.accept(reply(open, number, result));
+            }
+        });
+    }
+
+    private Map<String, String> headers(Message message, OutgoingSession.Open open, long number, PackedBody body) {
+        NodeId sender = self.get();
+        byte[] code = Proof.request(
+                open.key(), open.challenge(), number, path(message.kind), sender, body.encoding(), body.bytes());
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put("Content-Type", PeerHeaders.SMILE);
+        if (!body.encoding().isEmpty()) {
+            headers.put("Content-Encoding", body.encoding());
+        }
+        headers.put("X-Replication", "true");
+        headers.put("x-netflix-discovery-replication", "true");
+        headers.put(PeerHeaders.NODE, sender.toString());
+        headers.put(
+                PeerHeaders.AUTHORIZATION, PeerHeaders.credentials(open.id(), Long.toString(number), Proof.text(code)));
+        return headers;
+    }
+
+    private PeerReply reply(OutgoingSession.Open open, long number, PeerHttpClient.Result result) {
+        if (result instanceof PeerHttpClient.Failure failure) {
+            return new PeerReply.Failed(failure.why(), loss(failure.cause()));
+        }
+        PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
+        PackedBody body = answer.body();
+        byte[] code =
+                Proof.answer(open.key(), open.challenge(), number, answer.status(), body.encoding(), body.bytes());
+        boolean signed = Proof.matches(answer.header(PeerHeaders.AUTHENTICATION_INFO), code);
+        if (answer.status() != 200) {
+            return PeerErrors.reply(answer, signed ? PeerErrors.excerpt(body.bytes()) : "");
+        }
+        if (!signed) {
+            return new PeerReply.Failed("the answer is not signed by the peer: does something between change it?");
+        }
+        try {
+            return new PeerReply.Answered(body.unpacked(maxAnswerBytes));
+        } catch (IOException broken) {
+            return new PeerReply.Failed("its answer cannot be read: " + broken.getMessage());
+        }
+    }
+
+    private static PeerReply.Loss loss(PeerHttpClient.Cause cause) {
+        return switch (cause) {
+            case LATE, UNREACHABLE -> PeerReply.Loss.SILENT;
+            case CUT -> PeerReply.Loss.REFUSED;
+            case UNSENT -> PeerReply.Loss.UNCLEAR;
+        };
+    }
+}

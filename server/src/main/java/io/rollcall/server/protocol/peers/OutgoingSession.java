@@ -1,0 +1,132 @@
+package io.rollcall.server.protocol.peers;
+
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.record.NodeId;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The client side of the session with one peer. Callers share one hello in flight. Thread-safe. */
+final class OutgoingSession {
+    private static final Duration HELLO_TIMEOUT = Duration.ofSeconds(2);
+
+    /** The answer to a hello has no body, and an error message is short. */
+    private static final int MAX_ANSWER_BYTES = 4_096;
+
+    /** Limit of callers that wait for a hello; a replicator has only a few requests in flight. */
+    private static final int MAX_WAITING = 256;
+
+    private final URI hello;
+    private final PeerHttpClient http;
+    private final ClusterSecret secret;
+    private final Supplier<NodeId> self;
+    private final RandomGenerator random;
+
+    /** Guarded by this. */
+    private @Nullable Open open;
+
+    /** Callers that wait for the hello in flight; there is none while this is empty. Guarded by this. */
+    private List<Consumer<State>> waiting = new ArrayList<>();
+
+    OutgoingSession(
+            URI hello, PeerHttpClient http, ClusterSecret secret, Supplier<NodeId> self, RandomGenerator random) {
+        this.hello = hello;
+        this.http = http;
+        this.secret = secret;
+        this.self = self;
+        this.random = random;
+    }
+
+    sealed interface State {}
+
+    /** An open session. The number is the last one that a request used. */
+    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
+    record Open(String id, String challenge, byte[] key, AtomicLong number) implements State {}
+
+    record Closed(PeerReply why) implements State {}
+
+    /** Calls {@code then} once: with the session as soon as it is open, or with the reason why it cannot be opened. */
+    void use(Consumer<State> then) {
+        State now;
+        boolean first = false;
+        synchronized (this) {
+            now = open;
+            if (now == null) {
+                if (waiting.size() < MAX_WAITING) {
+                    waiting.add(then);
+                    first = waiting.size() == 1;
+                } else {
+                    now = new Closed(new PeerReply.Failed("too many requests wait for its welcome"));
+                }
+            }
+        }
+        if (now != null) {
+            then.accept(now);
+        } else if (first) {
+            sayHello(0);
+        }
+    }
+
+    /** Drops a session that the peer no longer knows. The next caller opens a new one. */
+    synchronized void forget(Open session) {
+        if (open != null && open.id().equals(session.id())) {
+            open = null;
+        }
+    }
+
+    /** @param form index of the secret to sign with; if the peer refuses it, the next one is tried */
+    private void sayHello(int form) {
+        byte[] signing = secret.toSignWith().get(form);
+        NodeId sender = self.get();
+        byte[] drawn = new byte[Proof.NONCE_BYTES];
+        random.nextBytes(drawn);
+        String nonce = Proof.text(drawn);
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put(PeerHeaders.NODE, sender.toString());
+        headers.put(
+                PeerHeaders.AUTHORIZATION,
+                PeerHeaders.credentials(nonce, Proof.text(Proof.hello(signing, sender, nonce))));
+        http.send(hello, headers, new byte[0], HELLO_TIMEOUT, MAX_ANSWER_BYTES, result -> {
+            if (form + 1 < secret.toSignWith().size() && PeerErrors.isRefused(result, PeerRefusal.SECRET)) {
+                sayHello(form + 1);
+            } else {
+                finishHello(state(result, signing, sender, nonce));
+            }
+        });
+    }
+
+    private static State state(PeerHttpClient.Result result, byte[] signing, NodeId sender, String nonce) {
+        if (result instanceof PeerHttpClient.Failure failure) {
+            return new Closed(new PeerReply.Failed(failure.why()));
+        }
+        PeerHttpClient.Answer answer = (PeerHttpClient.Answer) result;
+        if (answer.status() != 204) {
+            return new Closed(PeerErrors.reply(answer, ""));
+        }
+        String given = answer.header(PeerHeaders.AUTHENTICATION_INFO);
+        String[] parts = given == null || given.length() > 200 ? new String[0] : given.split("\\.", -1);
+        if (parts.length != 3 || !Proof.matches(parts[2], Proof.welcome(signing, sender, nonce, parts[0], parts[1]))) {
+            return new Closed(new PeerReply.Failed(PeerErrors.NOT_A_PEER));
+        }
+        byte[] key = Proof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
+        return new Open(parts[0], parts[1], key, new AtomicLong());
+    }
+
+    private void finishHello(State state) {
+        List<Consumer<State>> callers;
+        synchronized (this) {
+            open = state instanceof Open session ? session : null;
+            callers = waiting;
+            waiting = new ArrayList<>();
+        }
+        callers.forEach(one -> one.accept(state));
+    }
+}

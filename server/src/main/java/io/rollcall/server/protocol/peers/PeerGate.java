@@ -1,0 +1,187 @@
+package io.rollcall.server.protocol.peers;
+
+import io.rollcall.replication.record.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates peers. A peer opens a session with a hello that is signed with the cluster's secret, and receives a
+ * session id and a challenge. Each later request has a number of its own and a code over its whole content. Each answer
+ * has a code that is valid for that number only. Thread-safe.
+ */
+public final class PeerGate {
+    /** Enough hellos for a whole cluster that starts at once. */
+    private static final int MAX_HELLO_BURST = 64;
+
+    private static final long NANOS_PER_HELLO = 100_000_000L;
+
+    private final ClusterSecret secret;
+    private final RandomGenerator random;
+    private final LongSupplier nanos;
+    private final OpenSessions sessions = new OpenSessions();
+    private final ConcurrentHashMap<PeerRefusal, Long> refused = new ConcurrentHashMap<>();
+
+    private final LongAdder opened = new LongAdder();
+
+    /** Time at which the allowance for hellos is full again. Guarded by {@link #sessions}. */
+    private long hellosFullAtNanos;
+
+    /**
+     * @param random cryptographically secure
+     * @param nanos monotonic clock, which expires sessions
+     */
+    public PeerGate(ClusterSecret secret, RandomGenerator random, LongSupplier nanos) {
+        this.secret = secret;
+        this.random = random;
+        this.nanos = nanos;
+        this.hellosFullAtNanos = nanos.getAsLong();
+    }
+
+    public sealed interface Verdict {}
+
+    public record Refused(PeerRefusal why) implements Verdict {}
+
+    /** An accepted hello. The credentials are the value of {@link PeerHeaders#AUTHENTICATION_INFO}. */
+    public record Welcome(String credentials) implements Verdict {}
+
+    public record Passed(PeerSession session, long number) implements Verdict {
+        public NodeId peer() {
+            return session.peer();
+        }
+
+        public String sign(int status, String encoding, byte[] body) {
+            return Proof.text(Proof.answer(session.key(), session.challenge(), number, status, encoding, body));
+        }
+    }
+
+    public record Head(
+            String method,
+            String path,
+            @Nullable String query,
+            @Nullable String authorization,
+            @Nullable String node,
+            @Nullable String encoding) {
+        private boolean isPlainPost() {
+            return method.equals("POST") && query == null;
+        }
+    }
+
+    /** Returns null if the body is worth reading; only {@link #authenticate} authenticates the request. */
+    public @Nullable Refused checkHead(Head head) {
+        if (head.path.equals(PeerHeaders.HELLO)) {
+            return null;
+        }
+        String[] parts = PeerHeaders.parts(head.authorization, 3);
+        if (parts == null || !head.isPlainPost() || PeerHeaders.node(head.node) == null) {
+            return refuse(PeerRefusal.NO_CREDENTIALS);
+        }
+        PeerSession session = sessions.find(parts[0], nanos.getAsLong());
+        if (session == null) {
+            return refuse(PeerRefusal.SESSION);
+        }
+        OptionalLong number = PeerHeaders.number(parts[1]);
+        return number.isPresent() && session.numbers().isFree(number.getAsLong()) ? null : refuse(PeerRefusal.NUMBER);
+    }
+
+    public Verdict hello(Head head) {
+        String[] parts = PeerHeaders.parts(head.authorization, 2);
+        NodeId peer = PeerHeaders.node(head.node);
+        if (parts == null || peer == null || !head.isPlainPost()) {
+            return refuse(PeerRefusal.NO_CREDENTIALS);
+        }
+        String nonce = parts[0];
+        for (byte[] known : secret.all()) {
+            if (Proof.matches(parts[1], Proof.hello(known, peer, nonce))) {
+                return welcome(known, peer, nonce);
+            }
+        }
+        return refuse(PeerRefusal.SECRET);
+    }
+
+    private Verdict welcome(byte[] known, NodeId peer, String nonce) {
+        if (sessions.hasNonce(nonce)) {
+            // A repeated nonce is a replayed hello.
+            return refuse(PeerRefusal.NUMBER);
+        }
+        if (!allowsHello()) {
+            return refuse(PeerRefusal.TOO_MANY_HELLOS);
+        }
+        String id = randomText();
+        String challenge = randomText();
+        byte[] key = Proof.sessionKey(known, peer, nonce, id, challenge);
+        sessions.add(new PeerSession(id, peer, nonce, challenge, key, new NumberWindow()), nanos.getAsLong());
+        opened.increment();
+        return new Welcome(
+                String.join(".", id, challenge, Proof.text(Proof.welcome(known, peer, nonce, id, challenge))));
+    }
+
+    /** Only correctly signed hellos count, so that strangers cannot use up the allowance of peers. */
+    private boolean allowsHello() {
+        synchronized (sessions) {
+            long now = nanos.getAsLong();
+            long untilFull = Math.max(hellosFullAtNanos - now, 0) + NANOS_PER_HELLO;
+            if (untilFull > MAX_HELLO_BURST * NANOS_PER_HELLO) {
+                return false;
+            }
+            hellosFullAtNanos = now + untilFull;
+            return true;
+        }
+    }
+
+    private String randomText() {
+        byte[] bytes = new byte[Proof.NONCE_BYTES];
+        random.nextBytes(bytes);
+        return Proof.text(bytes);
+    }
+
+    /** Authenticates a complete request, with the body as transferred, and marks its number as used. */
+    public Verdict authenticate(Head head, byte[] body) {
+        Refused early = checkHead(head);
+        String[] parts = PeerHeaders.parts(head.authorization, 3);
+        NodeId sender = PeerHeaders.node(head.node);
+        if (early != null || parts == null || sender == null) {
+            return early == null ? refuse(PeerRefusal.NO_CREDENTIALS) : early;
+        }
+        PeerSession session = sessions.find(parts[0], nanos.getAsLong());
+        if (session == null) {
+            return refuse(PeerRefusal.SESSION);
+        }
+        long number = PeerHeaders.number(parts[1]).orElse(0);
+        String encoding = head.encoding == null ? "" : head.encoding;
+        byte[] code = Proof.request(session.key(), session.challenge(), number, head.path, sender, encoding, body);
+        if (!Proof.matches(parts[2], code)
+                || !sender.name().equals(session.peer().name())) {
+            return refuse(PeerRefusal.SIGNATURE);
+        }
+        // Mark the number only after the signature was checked, so that strangers cannot use up a peer's numbers.
+        if (!session.numbers().take(number)) {
+            return refuse(PeerRefusal.NUMBER);
+        }
+        sessions.used(session, nanos.getAsLong());
+        return new Passed(session, number);
+    }
+
+    private Refused refuse(PeerRefusal why) {
+        refused.merge(why, 1L, Long::sum);
+        return new Refused(why);
+    }
+
+    public long refused(PeerRefusal why) {
+        return refused.getOrDefault(why, 0L);
+    }
+
+    public Map<String, Long> counters() {
+        Map<String, Long> counters = new LinkedHashMap<>();
+        counters.put("peer-sessions-opened", opened.sum());
+        for (PeerRefusal why : PeerRefusal.values()) {
+            counters.put("peer-refused-" + why.code(), refused(why));
+        }
+        return counters;
+    }
+}

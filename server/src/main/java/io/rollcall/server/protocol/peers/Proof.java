@@ -1,0 +1,120 @@
+package io.rollcall.server.protocol.peers;
+
+import io.rollcall.replication.record.NodeId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Base64;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authentication codes that prove knowledge of the cluster's secret. Each is an HMAC over all parts of a message with
+ * their lengths. It begins with its purpose, so that no code is valid for another one. Pure functions.
+ */
+final class Proof {
+    static final int NONCE_BYTES = 16;
+
+    private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
+
+    private final Mac mac;
+
+    private Proof(byte[] key, String purpose) {
+        try {
+            mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, "HmacSHA256"));
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every Java has HmacSHA256", impossible);
+        }
+        with(purpose);
+    }
+
+    static byte[] hello(byte[] secret, NodeId sender, String nonce) {
+        return new Proof(secret, "rollcall hello").with(sender).with(nonce).end();
+    }
+
+    /** Proves that the receiver of the hello knows the secret, and answers this hello. */
+    static byte[] welcome(byte[] secret, NodeId sender, String nonce, String session, String challenge) {
+        return session("rollcall welcome", secret, sender, nonce, session, challenge);
+    }
+
+    /** Derives the key of the session. It depends on random values of both nodes, so neither can choose it alone. */
+    static byte[] sessionKey(byte[] secret, NodeId sender, String nonce, String session, String challenge) {
+        return session("rollcall session", secret, sender, nonce, session, challenge);
+    }
+
+    private static byte[] session(
+            String purpose, byte[] secret, NodeId sender, String nonce, String session, String challenge) {
+        return new Proof(secret, purpose)
+                .with(sender)
+                .with(nonce)
+                .with(session)
+                .with(challenge)
+                .end();
+    }
+
+    static byte[] request(
+            byte[] key, String challenge, long number, String path, NodeId sender, String encoding, byte[] body) {
+        return new Proof(key, "rollcall request")
+                .with(challenge)
+                .with(number)
+                .with("POST")
+                .with(path)
+                .with(sender)
+                .with(encoding)
+                .with(digest(body))
+                .end();
+    }
+
+    static byte[] answer(byte[] key, String challenge, long number, int status, String encoding, byte[] body) {
+        return new Proof(key, "rollcall answer")
+                .with(challenge)
+                .with(number)
+                .with(status)
+                .with(encoding)
+                .with(digest(body))
+                .end();
+    }
+
+    private Proof with(byte[] part) {
+        mac.update(ByteBuffer.allocate(4).putInt(part.length).flip());
+        mac.update(part);
+        return this;
+    }
+
+    private Proof with(String part) {
+        return with(part.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Proof with(long part) {
+        return with(ByteBuffer.allocate(8).putLong(part).array());
+    }
+
+    private Proof with(NodeId node) {
+        return with(node.name()).with(node.incarnation());
+    }
+
+    private byte[] end() {
+        return mac.doFinal();
+    }
+
+    private static byte[] digest(byte[] body) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(body);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
+    }
+
+    static String text(byte[] bytes) {
+        return TEXT.encodeToString(bytes);
+    }
+
+    /** Whether a header contains the expected code; compares in constant time. */
+    static boolean matches(@Nullable String given, byte[] expected) {
+        byte[] actual = given == null ? new byte[0] : given.getBytes(StandardCharsets.UTF_8);
+        return MessageDigest.isEqual(actual, text(expected).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,92 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.entry.StoreCopy;
+import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.BodyAccess;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.BodyLimit;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.ChangeResponses;
+import io.rollcall.server.protocol.DocumentResponse;
+import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.RequestBodies;
+import io.rollcall.server.protocol.v1.backup.BackupEntry;
+import io.rollcall.server.protocol.v1.backup.BackupWriter;
+import io.rollcall.server.protocol.v1.backup.EntryRestorer;
+import io.rollcall.server.protocol.v1.backup.RestoreReport;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.persistent.PersistentEntries;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** All persistent entries as one file, and their restoration. */
+@Path(NativeApi.BASE + "/raft/entries")
+public record BackupResource(Registry registry, InstantSource wall) {
+    /** Returns the entries at one moment. Blocks its worker while they are compressed. */
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response save(@QueryParam("consistent") @Nullable String consistent) {
+        PersistentEntries entries = registry.entries();
+        PersistentStore store = entries.store();
+        if (store == null) {
+            throw new ProblemException(409, "No group", entries.missingBecause());
+        }
+        if (Parameters.flag("consistent", consistent).orElse(false)) {
+            ProposeResult read = store.barrier().join();
+            if (!(read instanceof ProposeResult.Committed)) {
+                return ChangeResponses.failure(read);
+            }
+        }
+        StoreCopy copy = store.copy();
+        Instant savedAt = wall.instant();
+        return DocumentResponse.of(out -> BackupWriter.write(copy, savedAt, out))
+                .header("Content-Type", "application/gzip")
+                .header("Cache-Control", "no-store")
+                .build();
+    }
+
+    /** Restores some entries of a backup, and answers with those that stay as they are. */
+    @POST
+    @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES, body = BodyLimit.BATCH)
+    public CompletionStage<Response> restore(@Context Request request, byte[] body) {
+        RequestBodies.requireJson(request);
+        List<BackupEntry> entries = BackupEntry.readAll(RequestBodies.document(request, body));
+        AuditedChange audited = BodyAccess.audited(request.getRequest());
+        return new EntryRestorer(registry).restore(entries).thenApply(report -> {
+            if (audited != null) {
+                audited.concerns(report.restored() + " of " + entries.size() + " restored");
+                entries.forEach(entry -> audited.concerns(entry.key().toString()));
+            }
+            return response(report);
+        });
+    }
+
+    private static Response response(RestoreReport report) {
+        if (report.failure().isPresent()) {
+            return ChangeResponses.failure(report.failure().get());
+        }
+        return JsonResponse.of(json -> {
+            json.writeNumberField("restored", report.restored());
+            JsonResponse.writeObjects(json, "left", report.left(), left -> {
+                json.writeStringField("app", left.key().app());
+                json.writeStringField("id", left.key().id());
+                json.writeStringField("why", left.why());
+            });
+        });
+    }
+}

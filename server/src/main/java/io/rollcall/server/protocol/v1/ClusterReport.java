@@ -1,0 +1,129 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.replication.KnownNode;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.peer.ClusterView.Link;
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.platform.discovery.SourceState;
+import io.rollcall.server.platform.tls.TlsReport;
+import io.rollcall.server.protocol.eureka.servers.EurekaReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of the cluster as this node sees it.
+ *
+ * @param sources the entries of the key {@code peers}; empty for a single node
+ * @param configuredBy where that key was set, such as "flag --peers"
+ */
+public record ClusterReport(
+        ClusterView view, List<SourceState> sources, String configuredBy, EurekaReport eureka, TlsReport tls) {
+    private static final String NOT_TRIED = "nothing was tried yet";
+
+    public ClusterReport {
+        sources = List.copyOf(sources);
+    }
+
+    /** Why a peer, or a configuration entry without peers, is missing, and which setting to check. */
+    record Missing(String what, @Nullable String node, @Nullable String link, String why, String look) {}
+
+    public static ClusterReport alone(NodeId self) {
+        KnownNode only = new KnownNode(self, Optional.empty(), 0, 0, 0, 0, false);
+        ClusterView view = new ClusterView(self, true, "", false, List.of(only), List.of(), Map.of());
+        return new ClusterReport(view, List.of(), "default", EurekaReport.NONE, TlsReport.NONE);
+    }
+
+    boolean isAlone() {
+        return sources.isEmpty() && view.peers().isEmpty();
+    }
+
+    /** The missing links in the order of the configuration; empty if this node sees none. */
+    List<Missing> missing() {
+        List<Missing> missing = new ArrayList<>();
+        for (SourceState source : sources) {
+            if (source.peers().isEmpty()) {
+                String why = "no peer is known from it: " + source.failure().orElse("it names nobody");
+                missing.add(new Missing(source.entry(), null, null, why, here(source.entry())));
+            }
+        }
+        Set<PeerAddress> seen =
+                view.peers().stream().map(ClusterView.Peer::address).collect(Collectors.toSet());
+        for (SourceState source : sources) {
+            for (PeerAddress address : source.peers()) {
+                // The replicator learns of newly resolved addresses with a short delay.
+                if (seen.add(address)) {
+                    String look = here(source.entry());
+                    missing.add(new Missing(address.address(), null, Link.NEW.name(), NOT_TRIED, look));
+                }
+            }
+        }
+        for (ClusterView.Peer peer : view.peers()) {
+            String why = why(peer);
+            if (why != null) {
+                String node = peer.node().map(NodeId::name).orElse(null);
+                missing.add(
+                        new Missing(peer.address().address(), node, peer.link().name(), why, look(peer)));
+            }
+        }
+        return missing;
+    }
+
+    private static @Nullable String why(ClusterView.Peer peer) {
+        String detail = peer.detail().isEmpty() ? "" : ": " + peer.detail();
+        return switch (peer.link()) {
+            case UP, SELF, DUPLICATE -> null;
+            case DOWN -> "nothing that is sent there is answered" + detail;
+            case ONE_WAY -> "it answers, and sends nothing by itself" + detail;
+            case NEW -> NOT_TRIED;
+        };
+    }
+
+    private String look(ClusterView.Peer peer) {
+        if (peer.link() == Link.ONE_WAY) {
+            String there = peer.node().map(NodeId::name).orElse(peer.address().address());
+            return "the key peers of node " + there + ": it must lead to this node, "
+                    + view.self().name() + ", and its requests must get through";
+        }
+        return here(String.join(", ", entries(peer.address())));
+    }
+
+    private String here(String entry) {
+        return "the key peers of node " + view.self().name() + " (" + configuredBy + "), entry " + entry;
+    }
+
+    /** The configuration entries that resolve to an address. */
+    List<String> entries(PeerAddress address) {
+        return sources.stream()
+                .filter(source -> source.peers().contains(address))
+                .map(SourceState::entry)
+                .toList();
+    }
+
+    String summary() {
+        if (isAlone()) {
+            return "One node: the key peers names no other.";
+        }
+        if (view.fenced()) {
+            return "This node has stepped back: " + view.notReadyBecause() + ".";
+        }
+        List<Missing> missing = missing();
+        if (missing.isEmpty()) {
+            // Not an error: the other nodes may not have started yet.
+            if (view.peers().stream().noneMatch(peer -> peer.link() == Link.UP)) {
+                return "The key peers leads to this node alone.";
+            }
+            long others =
+                    view.peers().stream().filter(peer -> peer.link() == Link.UP).count();
+            return "This node and " + others + (others == 1 ? " other" : " others") + " reach each other.";
+        }
+        List<String> names = missing.stream().map(Missing::what).toList();
+        return (missing.size() == 1 ? "A link is missing: " : missing.size() + " links are missing: ")
+                + String.join(", ", names) + ".";
+    }
+}

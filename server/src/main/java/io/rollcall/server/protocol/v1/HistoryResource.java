@@ -1,0 +1,61 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.registry.history.InstanceEvent;
+import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.time.Instant;
+import java.util.List;
+import org.glassfish.grizzly.http.server.Request;
+
+/**
+ * The events that this node remembers of one instance, which may be gone.
+ *
+ * <p>Readers see the events. Only {@link Role#OPERATE} and {@link Role#ADMIN} see who caused them: each service has the
+ * secret of a reader, and the names and addresses of operators would help to guess theirs.
+ */
+@Path(NativeApi.BASE + "/instances/{app}/{id}/history")
+public record HistoryResource(InstanceHistory history, String node) {
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    public Response events(@PathParam("app") String app, @PathParam("id") String id, @Context Request request) {
+        InstanceKey key = new InstanceKey(app, id);
+        return response(
+                history.of(key).stream().map(event -> new EventOf(key, event)).toList(), request);
+    }
+
+    Response response(List<EventOf> events, Request request) {
+        Identity sender = Admission.identity(request.getRequest());
+        boolean showsAuthors = sender == null || sender.has(Role.OPERATE);
+        return JsonResponse.of(json -> {
+            json.writeStringField("node", node);
+            json.writeStringField(
+                    "since", Instant.ofEpochMilli(history.startedAt()).toString());
+            json.writeBooleanField("showsAuthors", showsAuthors);
+            JsonResponse.writeObjects(json, "events", events, each -> {
+                InstanceEvent event = each.event();
+                json.writeStringField("id", each.key().id());
+                json.writeStringField(
+                        "at", Instant.ofEpochMilli(event.atMillis()).toString());
+                json.writeStringField("event", event.type().name());
+                json.writeStringField("says", event.says());
+                json.writeStringField("by", showsAuthors && !event.by().isEmpty() ? event.by() : null);
+                json.writeStringField("node", event.node(node));
+                json.writeStringField(
+                        "write", event.write() == null ? null : event.write().toString());
+                json.writeNumberField("times", event.times());
+            });
+        });
+    }
+}

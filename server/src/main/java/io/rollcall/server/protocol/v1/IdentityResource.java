@@ -1,0 +1,31 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.JsonResponse;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Locale;
+import org.glassfish.grizzly.http.server.Request;
+
+/** Tells a caller who it is for this node, and what it may do, so that the web page offers only that. */
+@Path(NativeApi.BASE + "/identity")
+public record IdentityResource() {
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    public Response identity(@Context Request request) {
+        Identity sender = Admission.identity(request.getRequest());
+        return JsonResponse.of(json -> {
+            json.writeStringField("name", sender == null ? null : sender.name());
+            Role role = sender == null ? Role.ADMIN : sender.role();
+            json.writeStringField("role", role.name().toLowerCase(Locale.ROOT));
+            JsonResponse.writeStrings(json, "patterns", sender == null ? List.of() : sender.patterns());
+        });
+    }
+}

@@ -1,0 +1,42 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.view.RegistryReader;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+
+/** The applications of the registry and the instances of one application, for operators and tools. */
+@Path(NativeApi.BASE + "/applications")
+public record OverviewResource(Registry registry, RegistryReader reader) {
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response applications() {
+        return JsonResponse.of(reader.summary());
+    }
+
+    @GET
+    @Path("{app}")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response application(@PathParam("app") String app) {
+        String name = InstanceKey.appName(app);
+        List<LiveInstance> instances = reader.instances(name);
+        if (instances == null) {
+            throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
+        }
+        InstanceReport report = new InstanceReport(registry);
+        return JsonResponse.of(json -> {
+            json.writeStringField("name", name);
+            JsonResponse.writeObjects(json, "instances", instances, shown -> report.write(json, shown));
+        });
+    }
+}

@@ -1,0 +1,119 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.connections.ConnectionMemory;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.DirectResource;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.AcceptedTypes;
+import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.registry.watch.WatchFilter;
+import io.rollcall.server.registry.watch.WatchHub;
+import io.rollcall.server.registry.watch.WatchRequest;
+import io.rollcall.server.registry.watch.WatchToken;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.server.Response;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.jspecify.annotations.Nullable;
+
+/** Starts watches: streams of events, or one answer after the next change (long polling). */
+@Path(NativeApi.BASE + "/watch")
+public record WatchResource(WatchHub hub, Executor longPolls) implements DirectResource {
+    /** The heap for each name in a filter, and for each character of the query, in all their copies. */
+    private static final int NAME_BYTES = 128;
+
+    private static final int CHARACTER_BYTES = 6;
+
+    private static final int FULL_RETRY_SECONDS = 5;
+    private static final int LONGEST_NAME = 255;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_WAIT = Duration.ofSeconds(30);
+
+    @GET
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, needsSync = true)
+    public @Nullable Reply watch(Request request, byte[] body) {
+        InetAddress address = Parameters.caller(request).address();
+        WatchRequest asked = asked(request, address == null ? InetAddress.getLoopbackAddress() : address);
+        NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
+        Optional<String> full = ConnectionMemory.of(connection)
+                .startWatch(filterBytes(request, asked.filter()))
+                .or(() -> hub.admit(asked.address()));
+        if (full.isPresent()) {
+            return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
+        }
+        Response response = request.getResponse();
+        response.setStatus(200);
+        response.setContentType(asked.patience() == null ? "text/event-stream" : "application/json");
+        response.setHeader("Cache-Control", "no-store");
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        response.setHeader("X-Accel-Buffering", "no");
+        if (!response.isSuspended()) {
+            response.suspend();
+        }
+        new WatchConnection(hub, longPolls, response, connection).watch(asked);
+        return null;
+    }
+
+    private static int filterBytes(Request request, WatchFilter filter) {
+        int names =
+                filter.apps().size() + filter.vips().size() + filter.prefixes().size();
+        int characters = request.getRequest().getQueryStringDC().getLength();
+        return NAME_BYTES * (names + request.getParameterNames().size()) + CHARACTER_BYTES * characters;
+    }
+
+    private static WatchRequest asked(Request request, InetAddress address) {
+        WatchFilter filter = new WatchFilter(names(request, "apps"), names(request, "vips"), names(request, "prefix"));
+        String accept = request.getHeader("Accept");
+        AcceptedTypes accepted = AcceptedTypes.read(accept == null ? "" : accept);
+        boolean document = accepted.json() > accepted.eventStream();
+        return new WatchRequest(
+                filter,
+                since(request),
+                document ? Parameters.wait(request.getParameter("wait"), DEFAULT_WAIT, LONGEST_WAIT) : null,
+                address,
+                Admission.whileCurrent(request.getRequest()));
+    }
+
+    private static SortedSet<String> names(Request request, String parameter) {
+        TreeSet<String> names = new TreeSet<>();
+        String[] lists = request.getParameterValues(parameter);
+        for (String list : lists == null ? new String[0] : lists) {
+            for (String name : list.split(",", -1)) {
+                if (name.isBlank() || name.length() > LONGEST_NAME) {
+                    throw ProblemException.badRequest(parameter + " is a list of names of at most " + LONGEST_NAME
+                            + " characters, with commas between");
+                }
+                names.add(name.strip());
+            }
+        }
+        if (names.size() > WatchFilter.MOST) {
+            throw ProblemException.badRequest(parameter + " has more than " + WatchFilter.MOST + " names");
+        }
+        return names;
+    }
+
+    private static @Nullable WatchToken since(Request request) {
+        String event = request.getHeader("Last-Event-ID");
+        String text = event != null && !event.isEmpty() ? event : request.getParameter("since");
+        if (text == null || text.isEmpty()) {
+            return null;
+        }
+        try {
+            return WatchToken.read(text).orElse(null);
+        } catch (IllegalArgumentException broken) {
+            throw ProblemException.badRequest("since: " + broken.getMessage());
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.rollcall.server.registry.format;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.lease.Lease;
+import java.util.function.ToLongFunction;
+
+/**
+ * Writes an instance as JSON: its registered data, which were encoded when it registered, and the registry's fields.
+ *
+ * @param times time of a lease's last renewal in milliseconds since the epoch
+ */
+public record InstanceJson(ToLongFunction<Lease> times) {
+    /** Appends the complete object. The fields that a renewal changes come first, so that the rest stays the same. */
+    public void write(JsonBytes json, LiveInstance shown) {
+        Lease lease = shown.lease();
+        json.add("{\"leaseInfo\":{\"renewalIntervalInSecs\":")
+                .add(shown.encoded().lease().renewalSeconds())
+                .add(",\"durationInSecs\":")
+                .add(shown.encoded().lease().durationSeconds())
+                .add(",\"registrationTimestamp\":")
+                .add(lease.registeredAtMillis())
+                .add(",\"lastRenewalTimestamp\":")
+                .add(times.applyAsLong(lease))
+                .add(",\"evictionTimestamp\":")
+                .add(evictedAt(shown))
+                .add(",\"serviceUpTimestamp\":")
+                .add(lease.serviceUpAtMillis())
+                .add("},");
+        writeUnchanging(json, shown);
+    }
+
+    /** Appends the fields after the lease, which only a change of the instance alters. */
+    public void writeUnchanging(JsonBytes json, LiveInstance shown) {
+        json.add(shown.encoded().members())
+                .add(",\"status\":\"")
+                .add(shown.status().name())
+                .add("\",\"overriddenStatus\":\"")
+                .add(shown.overriddenStatus().name())
+                .add("\",\"isCoordinatingDiscoveryServer\":\"false\",\"lastUpdatedTimestamp\":\"")
+                .add(shown.lastUpdatedMillis())
+                .add("\",\"actionType\":\"")
+                .add(shown.action().name())
+                .add("\"}");
+    }
+
+    public void writeAll(JsonBytes json, Iterable<LiveInstance> instances) {
+        String comma = "";
+        for (LiveInstance shown : instances) {
+            write(json.add(comma), shown);
+            comma = ",";
+        }
+    }
+
+    public RegisteredInstance decode(LiveInstance shown) {
+        Lease lease = shown.lease();
+        return new RegisteredInstance(
+                shown.encoded().instance().withStatus(shown.status()),
+                new Registration(
+                        shown.overriddenStatus(),
+                        lease.registeredAtMillis(),
+                        times.applyAsLong(lease),
+                        evictedAt(shown),
+                        lease.serviceUpAtMillis(),
+                        shown.lastUpdatedMillis(),
+                        shown.action(),
+                        false));
+    }
+
+    private static long evictedAt(LiveInstance shown) {
+        return shown.action() == ActionType.DELETED ? shown.lastUpdatedMillis() : 0;
+    }
+}

@@ -1,0 +1,87 @@
+package io.rollcall.server.registry.health;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.network.IpLiteral;
+import io.rollcall.server.registry.health.spec.CheckMetadata;
+import io.rollcall.server.registry.health.spec.CheckRules;
+import io.rollcall.server.registry.health.spec.CheckSpec;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Whether and how an entry is checked, computed from its content and the rules. */
+public sealed interface CheckPlan {
+
+    /** An entry that is checked. The address of its registrar is null if unknown. */
+    record Checked(CheckSpec spec, CheckTarget target, @Nullable InetAddress registrar) implements CheckPlan {}
+
+    /** An entry that is not checked: broken if a check was requested, but its configuration is invalid. */
+    record Unchecked(boolean broken, String why) implements CheckPlan {}
+
+    Unchecked OFF = new Unchecked(false, "health checks are off at this node (health.enabled)");
+    Unchecked ONLY_SETTINGS =
+            new Unchecked(true, "settings are given for a check, but neither rollcall.check nor a rule asks for one");
+    Unchecked NOT_ASKED = new Unchecked(false, "no rule and no metadata asks for a check");
+
+    static CheckPlan of(InstanceKey key, byte[] members, Supplier<Instance> decoded, CheckRules rules) {
+        boolean isUnchecked = rules.forApplication(key.app()).isEmpty() && !CheckMetadata.mayBeConfiguredIn(members);
+        return isUnchecked ? NOT_ASKED : of(decoded.get(), rules);
+    }
+
+    static CheckPlan of(Instance instance, CheckRules rules) {
+        try {
+            @Nullable CheckSpec rule = rules.forApplication(instance.app()).orElse(null);
+            Optional<CheckSpec> spec = CheckMetadata.over(rule, instance.metadata());
+            if (spec.isPresent()) {
+                return checked(instance, spec.get());
+            }
+            return CheckMetadata.hasOnlySettings(instance.metadata()) ? ONLY_SETTINGS : NOT_ASKED;
+        } catch (IllegalArgumentException broken) {
+            return new Unchecked(true, String.valueOf(broken.getMessage()));
+        }
+    }
+
+    private static CheckPlan checked(Instance instance, CheckSpec spec) {
+        Optional<InetAddress> address = IpLiteral.read(instance.ipAddr());
+        if (address.isEmpty()) {
+            return new Unchecked(
+                    true,
+                    "its ipAddr '" + Excerpt.of(instance.ipAddr(), 80)
+                            + "' is not a plain IP address, and host names are never resolved");
+        }
+        int port = spec.port().orElseGet(() -> defaultPort(instance, spec.kind()));
+        if (port == 0) {
+            return new Unchecked(
+                    true, "it has no enabled port for " + spec.kind().word() + "; set rollcall.check.port");
+        }
+        String from = instance.metadata().get(CheckSpec.REGISTERED_FROM);
+        InetAddress registrar = from == null ? null : IpLiteral.read(from).orElse(null);
+        CheckTarget target = new CheckTarget(
+                spec.kind(),
+                address.get(),
+                port,
+                instance.hostName(),
+                spec.request(),
+                spec.timing().timeout());
+        return new Checked(spec, target, registrar);
+    }
+
+    /** Returns 0 if there is none. The answer of a TLS port to plain HTTP would not show whether it is healthy. */
+    private static int defaultPort(Instance instance, CheckSpec.Kind kind) {
+        int plain = numberIfEnabled(instance.port());
+        int secure = numberIfEnabled(instance.securePort());
+        return switch (kind) {
+            case HTTP -> plain;
+            case HTTPS -> secure;
+            case TCP -> plain == 0 ? secure : plain;
+        };
+    }
+
+    private static int numberIfEnabled(Port port) {
+        return port.enabled() ? port.number() : 0;
+    }
+}

@@ -1,0 +1,45 @@
+package io.rollcall.server.registry.health;
+
+import io.rollcall.client.model.InstanceStatus;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one entry's health check as this node sees it, for the native API.
+ *
+ * @param check what is checked, such as {@code http GET /health, expecting 200-299}; empty if nothing is
+ * @param says why the entry is not checked, or the last result
+ */
+public record CheckState(
+        Standing standing,
+        String check,
+        @Nullable String target,
+        @Nullable String node,
+        String says,
+        @Nullable Findings findings) {
+
+    public enum Standing {
+        CHECKED,
+        /** Another node checks the entry, or no node is ready. */
+        ELSEWHERE,
+        /** A check is configured, but the allow list does not permit its target. */
+        REFUSED,
+        /** A check is configured, but its configuration is invalid. */
+        BROKEN,
+        UNCHECKED
+    }
+
+    /**
+     * The results of this node.
+     *
+     * @param verdictFor how long this node has held the verdict, counted from the time when it became responsible
+     * @param delay current time between two dials, without jitter
+     */
+    public record Findings(
+            @Nullable InstanceStatus verdict,
+            Duration verdictFor,
+            @Nullable Duration lastResultAgo,
+            int goods,
+            int bads,
+            Duration delay) {}
+}

@@ -1,0 +1,161 @@
+package io.rollcall.server.registry.health;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.registry.health.CheckState.Standing;
+import io.rollcall.server.registry.health.spec.CheckTiming;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The state of one entry's health check. Only the loop changes it; {@link #state} may run on any thread. */
+final class EntryCheck {
+    final InstanceKey key;
+    final long hash;
+    private CheckPlan plan;
+    private @Nullable String node;
+    private boolean mine;
+    private Loop.@Nullable Timer timer;
+    /** Number of the current dial: scheduled, waiting or running. Results of other dials are obsolete. */
+    private long dialNumber;
+
+    private HealthVerdict verdict = HealthVerdict.startingFrom(null);
+    private AdaptiveInterval interval = AdaptiveInterval.of(CheckTiming.DEFAULT.interval());
+    private long verdictSince;
+    private @Nullable Event last;
+    private boolean refused;
+
+    private record Event(String words, long at) {}
+
+    EntryCheck(InstanceKey key, CheckPlan plan) {
+        this.key = key;
+        this.hash = Rendezvous.hash(key);
+        this.plan = plan;
+    }
+
+    CheckPlan plan() {
+        return plan;
+    }
+
+    /** Replaces the plan. A running dial becomes obsolete, and the check must be assigned again. */
+    synchronized void plan(CheckPlan changed) {
+        end();
+        plan = changed;
+        mine = false;
+    }
+
+    boolean isMine() {
+        return mine;
+    }
+
+    boolean isDialled() {
+        return mine && plan instanceof CheckPlan.Checked;
+    }
+
+    synchronized void assignTo(@Nullable String responsible) {
+        end();
+        mine = false;
+        node = responsible;
+    }
+
+    /** Assigns the check to this node, which starts with the stored verdict {@code held}. */
+    synchronized void take(String self, @Nullable InstanceStatus held, long now) {
+        end();
+        mine = true;
+        node = self;
+        verdict = HealthVerdict.startingFrom(held);
+        verdictSince = now;
+        last = null;
+        refused = false;
+        if (plan instanceof CheckPlan.Checked checked) {
+            interval = AdaptiveInterval.of(checked.spec().timing().interval());
+        }
+    }
+
+    private void end() {
+        dialNumber = 0;
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    void schedule(long number, Loop.Timer until) {
+        dialNumber = number;
+        timer = until;
+    }
+
+    boolean isCurrentDial(long number) {
+        return dialNumber == number;
+    }
+
+    synchronized void dialStarted() {
+        refused = false;
+        timer = null;
+    }
+
+    synchronized void refused(String why, long now) {
+        timer = null;
+        refused = true;
+        verdict = HealthVerdict.startingFrom(null);
+        verdictSince = now;
+        last = new Event(why, now);
+    }
+
+    synchronized void addResult(CheckResult result, long now) {
+        last = new Event(result.words(), now);
+        if (result.kind() != CheckResult.Kind.UNTRIED && plan instanceof CheckPlan.Checked checked) {
+            boolean good = result.kind() == CheckResult.Kind.GOOD;
+            HealthVerdict before = verdict;
+            verdict = before.after(good, checked.spec().thresholds());
+            if (verdict.status() != before.status()) {
+                verdictSince = now;
+            }
+            interval = interval.after(verdict.status() == (good ? InstanceStatus.UP : InstanceStatus.DOWN));
+        }
+    }
+
+    @Nullable
+    InstanceStatus verdict() {
+        return verdict.status();
+    }
+
+    /** Time until the next dial, without jitter. */
+    Duration delay() {
+        return refused ? interval.slowest() : interval.delay();
+    }
+
+    /** @param now by the loop's clock */
+    synchronized CheckState state(long now) {
+        if (plan instanceof CheckPlan.Unchecked unchecked) {
+            Standing standing = unchecked.broken() ? Standing.BROKEN : Standing.UNCHECKED;
+            return new CheckState(standing, "", null, node, unchecked.why(), null);
+        }
+        CheckPlan.Checked checked = (CheckPlan.Checked) plan;
+        Standing standing = !mine ? Standing.ELSEWHERE : refused ? Standing.REFUSED : Standing.CHECKED;
+        return new CheckState(
+                standing,
+                checked.spec().toString(),
+                checked.target().where(),
+                node,
+                description(),
+                standing == Standing.CHECKED ? findings(now) : null);
+    }
+
+    private String description() {
+        if (!mine) {
+            return node == null ? "no node is ready" : "node " + node + " checks it";
+        }
+        return last == null ? "its first check is pending" : last.words;
+    }
+
+    private CheckState.Findings findings(long now) {
+        return new CheckState.Findings(
+                verdict.status(),
+                Duration.ofNanos(now - verdictSince),
+                last == null ? null : Duration.ofNanos(now - last.at),
+                verdict.goods(),
+                verdict.bads(),
+                interval.delay());
+    }
+}

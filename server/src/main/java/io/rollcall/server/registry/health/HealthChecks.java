@@ -1,0 +1,327 @@
+package io.rollcall.server.registry.health;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules the health checks of persistent entries, and publishes a verdict where it differs from the stored one.
+ *
+ * <p>Each node checks the entries that it is responsible for. A node that takes over an entry starts with the stored
+ * verdict and changes it only by results of its own.
+ *
+ * <p>Public methods are thread-safe. All work runs on the loop and never blocks it. When an entry changes, is removed
+ * or moves to another node, the number of its dial becomes invalid, and a late result is dropped.
+ */
+public final class HealthChecks {
+    private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+
+    private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
+    private static final int TICKS_BETWEEN_SWEEPS = 10;
+
+    /** The first dials of entries that arrive together are spread over this time each, one interval at most. */
+    private static final Duration SPREAD_PER_ENTRY = Duration.ofMillis(20);
+
+    /** Changes of entries wait this long for others, so that a stream of changes does not wake the loop for each. */
+    private static final Duration CHANGES_WAIT = Duration.ofMillis(10);
+
+    private final Loop loop;
+    private final RandomGenerator random;
+    private final Dialer dialer;
+    private final CheckSettings settings;
+    private final String self;
+    private final Supplier<Set<String>> readyNodes;
+    private final VerdictStore verdicts;
+
+    /** Modified only on the loop; readable from any thread. */
+    private final Map<InstanceKey, EntryCheck> entries = new ConcurrentHashMap<>();
+
+    /** Checks that are due and wait because {@code health.parallel} dials are running. */
+    private final Queue<ScheduledDial> waiting = new ArrayDeque<>();
+
+    private final Set<EntryCheck> awaitingFirstDial = new HashSet<>();
+
+    /** Changes of entries from other threads, in order. Every task that uses the entries applies them first. */
+    private final Queue<Runnable> changes = new ConcurrentLinkedQueue<>();
+
+    private final AtomicBoolean changesScheduled = new AtomicBoolean();
+    private final AtomicBoolean startRequested = new AtomicBoolean();
+
+    private List<String> ready = List.of();
+    private boolean started;
+    private long lastDialNumber;
+    private int running;
+    private long ticks;
+
+    private final LongAdder dials = new LongAdder();
+    private final LongAdder refusals = new LongAdder();
+    private final LongAdder overdue = new LongAdder();
+    private final LongAdder untried = new LongAdder();
+    private final LongAdder published = new LongAdder();
+    private final LongAdder good = new LongAdder();
+    private final LongAdder bad = new LongAdder();
+
+    private record ScheduledDial(EntryCheck entry, long number) {}
+
+    /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */
+    public HealthChecks(
+            Loop loop,
+            RandomGenerator random,
+            Dialer dialer,
+            CheckSettings settings,
+            String self,
+            Supplier<Set<String>> readyNodes,
+            VerdictStore verdicts) {
+        this.loop = loop;
+        this.random = random;
+        this.dialer = dialer;
+        this.settings = settings;
+        this.self = self;
+        this.readyNodes = readyNodes;
+        this.verdicts = verdicts;
+    }
+
+    /** Adds or updates an entry. Decodes it only if a check may be configured, because that is expensive. */
+    public void entryIs(InstanceKey key, byte[] members, Supplier<Instance> decoded) {
+        change(() -> {
+            CheckPlan plan = settings.enabled() ? CheckPlan.of(key, members, decoded, settings.rules()) : CheckPlan.OFF;
+            EntryCheck entry = entries.get(key);
+            if (entry != null && entry.plan().equals(plan)) {
+                return;
+            }
+            if (entry == null) {
+                entry = new EntryCheck(key, plan);
+                entries.put(key, entry);
+            } else {
+                awaitingFirstDial.remove(entry);
+                entry.plan(plan);
+            }
+            assign(List.of(entry));
+        });
+    }
+
+    /** Removes an entry. The caller removes its verdict. */
+    public void entryGone(InstanceKey key) {
+        change(() -> {
+            EntryCheck entry = entries.remove(key);
+            if (entry != null) {
+                awaitingFirstDial.remove(entry);
+                entry.assignTo(null);
+            }
+        });
+    }
+
+    private void change(Runnable change) {
+        changes.add(change);
+        if (changesScheduled.compareAndSet(false, true)) {
+            loop.after(CHANGES_WAIT, () -> {
+                changesScheduled.set(false);
+                applyChanges();
+            });
+        }
+    }
+
+    private void applyChanges() {
+        for (Runnable change = changes.poll(); change != null; change = changes.poll()) {
+            try {
+                change.run();
+            } catch (RuntimeException failure) {
+                // The dials of other entries must go on.
+                log.error("the health check of a persistent entry could not be changed", failure);
+            }
+        }
+    }
+
+    /** Starts the checks. Further calls have no effect. */
+    public void start() {
+        if (!startRequested.get() && startRequested.compareAndSet(false, true)) {
+            loop.execute(() -> {
+                started = true;
+                tick();
+            });
+        }
+    }
+
+    private void tick() {
+        try {
+            applyChanges();
+            refreshNodes();
+            if (ticks++ % TICKS_BETWEEN_SWEEPS == 0) {
+                entries.values().forEach(this::withdrawIfUnchecked);
+            }
+        } finally {
+            loop.after(TICK_INTERVAL, this::tick);
+        }
+    }
+
+    private void refreshNodes() {
+        List<String> now = List.copyOf(new TreeSet<>(readyNodes.get()));
+        if (!now.equals(ready)) {
+            ready = now;
+            assign(entries.values());
+        }
+    }
+
+    private void assign(Collection<EntryCheck> some) {
+        if (!started) {
+            return;
+        }
+        List<EntryCheck> added = new ArrayList<>();
+        for (EntryCheck entry : some) {
+            String responsible = Rendezvous.responsible(ready, entry.hash);
+            if (!self.equals(responsible)) {
+                awaitingFirstDial.remove(entry);
+                entry.assignTo(responsible);
+            } else if (!entry.isMine()) {
+                entry.take(self, verdicts.get(entry.key), loop.nanos());
+                withdrawIfUnchecked(entry);
+                if (entry.isDialled()) {
+                    added.add(entry);
+                }
+            }
+        }
+        awaitingFirstDial.addAll(added);
+        for (EntryCheck entry : added) {
+            Duration spread = SPREAD_PER_ENTRY.multipliedBy(awaitingFirstDial.size());
+            Duration window = Collections.min(List.of(spread, entry.delay()));
+            schedule(entry, Duration.ofNanos((long) (window.toNanos() * random.nextDouble())));
+        }
+    }
+
+    /** Removes the verdict of an entry that is no longer checked. Otherwise it could stay DOWN forever. */
+    private void withdrawIfUnchecked(EntryCheck entry) {
+        if (entry.isMine() && !entry.isDialled()) {
+            publish(entry, null);
+        }
+    }
+
+    /** Stores a verdict if it differs from the stored one, which another node may have written. */
+    private void publish(EntryCheck entry, @Nullable InstanceStatus verdict) {
+        if (verdicts.get(entry.key) != verdict) {
+            published.increment();
+            verdicts.put(entry.key, verdict);
+        }
+    }
+
+    private void schedule(EntryCheck entry, Duration delay) {
+        ScheduledDial dial = new ScheduledDial(entry, ++lastDialNumber);
+        entry.schedule(dial.number, loop.after(delay, () -> due(dial)));
+    }
+
+    private void due(ScheduledDial dial) {
+        applyChanges();
+        if (running >= settings.parallel()) {
+            overdue.increment();
+        }
+        waiting.add(dial);
+        advance();
+    }
+
+    private void advance() {
+        while (running < settings.parallel() && !waiting.isEmpty()) {
+            ScheduledDial dial = waiting.remove();
+            // Not only on each tick: after a change, two nodes could otherwise dial the same entry for up to a second.
+            refreshNodes();
+            if (dial.entry.isCurrentDial(dial.number)) {
+                run(dial);
+            }
+        }
+    }
+
+    private void run(ScheduledDial dial) {
+        EntryCheck entry = dial.entry;
+        if (!(entry.plan() instanceof CheckPlan.Checked checked)) {
+            return;
+        }
+        awaitingFirstDial.remove(entry);
+        Optional<String> refusal = settings.allowed()
+                .refusal(checked.target().address(), checked.target().port(), checked.registrar());
+        if (refusal.isPresent()) {
+            refusals.increment();
+            entry.refused(refusal.get(), loop.nanos());
+            try {
+                publish(entry, null);
+            } finally {
+                scheduleNext(entry);
+            }
+            return;
+        }
+        entry.dialStarted();
+        running++;
+        dials.increment();
+        dialer.dial(checked.target(), result -> loop.execute(() -> finished(dial, result)));
+    }
+
+    private void finished(ScheduledDial dial, CheckResult result) {
+        running--;
+        try {
+            applyChanges();
+            refreshNodes();
+            if (dial.entry.isCurrentDial(dial.number)) {
+                judge(dial.entry, result);
+            }
+        } finally {
+            advance();
+        }
+    }
+
+    private void judge(EntryCheck entry, CheckResult result) {
+        try {
+            (switch (result.kind()) {
+                        case GOOD -> good;
+                        case BAD -> bad;
+                        case UNTRIED -> untried;
+                    })
+                    .increment();
+            entry.addResult(result, loop.nanos());
+            InstanceStatus verdict = entry.verdict();
+            if (verdict != null) {
+                publish(entry, verdict);
+            }
+        } finally {
+            scheduleNext(entry);
+        }
+    }
+
+    private void scheduleNext(EntryCheck entry) {
+        schedule(entry, AdaptiveInterval.jittered(entry.delay(), random.nextDouble()));
+    }
+
+    public Optional<CheckState> state(InstanceKey key) {
+        return Optional.ofNullable(entries.get(key)).map(entry -> entry.state(loop.nanos()));
+    }
+
+    public Map<String, Long> counters() {
+        return new TreeMap<>(Map.of(
+                "health.dial", dials.sum(),
+                "health.refused", refusals.sum(),
+                "health.overdue", overdue.sum(),
+                "health.untried", untried.sum(),
+                "health.told", published.sum(),
+                "health.good", good.sum(),
+                "health.bad", bad.sum()));
+    }
+}

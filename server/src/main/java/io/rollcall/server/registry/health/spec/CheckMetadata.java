@@ -1,0 +1,51 @@
+package io.rollcall.server.registry.health.spec;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The health check settings in an entry's metadata, which take precedence over the rules. */
+public final class CheckMetadata {
+    static final String KIND = "rollcall.check";
+    static final String SETTING = KIND + ".";
+
+    private CheckMetadata() {}
+
+    /** A cheap test, because most instances have no health check settings and need not be decoded. */
+    public static boolean mayBeConfiguredIn(byte[] members) {
+        return new String(members, StandardCharsets.ISO_8859_1).contains(KIND);
+    }
+
+    static boolean isConfiguredIn(Map<String, String> metadata) {
+        for (String name : metadata.keySet()) {
+            if (name.startsWith(KIND)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the check that the metadata or the rule requests; empty if neither does. */
+    public static Optional<CheckSpec> over(@Nullable CheckSpec rule, Map<String, String> metadata) {
+        String kind = metadata.get(KIND);
+        Map<String, String> values = new LinkedHashMap<>();
+        metadata.forEach((key, value) -> {
+            if (key.startsWith(SETTING)) {
+                values.put(key.substring(SETTING.length()), value);
+            }
+        });
+        boolean isRequested = kind == null ? rule != null : !kind.equals("none");
+        CheckSpec base =
+                kind == null && rule != null ? rule : CheckSpec.of(isRequested && kind != null ? kind : "http");
+        // Settings must be valid even if they have no effect.
+        CheckSpec check = new CheckOptions(SETTING, values).over(base);
+        return isRequested ? Optional.of(check) : Optional.empty();
+    }
+
+    /** Whether the metadata has settings for a check but does not request one. */
+    public static boolean hasOnlySettings(Map<String, String> metadata) {
+        return !metadata.containsKey(KIND) && metadata.keySet().stream().anyMatch(key -> key.startsWith(SETTING));
+    }
+}

@@ -1,0 +1,63 @@
+package io.rollcall.server.registry.health.spec;
+
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Excerpt;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/** How an entry is checked, always at its IP address. An empty port means the entry's own. */
+public record CheckSpec(
+        Kind kind, OptionalInt port, HttpCheckRequest request, CheckTiming timing, Thresholds thresholds) {
+    /** Metadata key for the registrar's address. Only the server sets it, because it can permit a target. */
+    public static final String REGISTERED_FROM = "rollcall.registered-from";
+
+    public enum Kind {
+        TCP,
+        /** Healthy if a plain HTTP request gets an expected status. */
+        HTTP,
+        /** The same over TLS, with a trusted certificate for the entry's host name. */
+        HTTPS;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    static CheckSpec of(String kind) {
+        return Stream.of(Kind.values())
+                .filter(each -> each.word().equals(kind))
+                .findFirst()
+                .map(known -> new CheckSpec(
+                        known, OptionalInt.empty(), HttpCheckRequest.DEFAULT, CheckTiming.DEFAULT, Thresholds.DEFAULT))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the check '" + Excerpt.of(kind) + "' is none of tcp, http, https and none"));
+    }
+
+    public static void requireSound(Map<String, String> metadata) {
+        if (!CheckMetadata.isConfiguredIn(metadata)) {
+            return;
+        }
+        try {
+            CheckMetadata.over(null, metadata);
+        } catch (IllegalArgumentException broken) {
+            throw new InvalidInstanceException(String.valueOf(broken.getMessage()));
+        }
+    }
+
+    /** Only a registration may configure health checks, because it also records the caller's address. */
+    public static void requireNone(Map<String, String> pairs) {
+        for (String name : pairs.keySet()) {
+            if (name.equals(CheckMetadata.KIND) || name.startsWith(CheckMetadata.SETTING)) {
+                throw new InvalidInstanceException("the metadata entry " + name
+                        + " of a persistent instance cannot be set by itself; register the instance with it");
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return kind == Kind.TCP ? kind.word() : kind.word() + " " + request;
+    }
+}

@@ -1,0 +1,6 @@
+package io.rollcall.server.registry.health.spec;
+
+public record Thresholds(int healthyAfter, int unhealthyAfter) {
+    static final Thresholds DEFAULT = new Thresholds(2, 3);
+    static final int MAX = 100;
+}

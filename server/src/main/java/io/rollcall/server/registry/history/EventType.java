@@ -1,0 +1,62 @@
+package io.rollcall.server.registry.history;
+
+/** The types of events. The native API has the names. */
+public enum EventType {
+    REGISTERED,
+    /** It registered again, or its data changed. */
+    CHANGED,
+    /** Another node receives its renewals now. */
+    MOVED,
+    /** Its node is silent, so this node does not list it. */
+    HIDDEN,
+    SHOWN,
+    /** Another node removed it, but it still renews here. */
+    KEPT,
+    /** An operator, or the instance itself, set a status that replaces the registered one. */
+    STATUS_SET,
+    STATUS_CLEARED,
+    /** The health check of a persistent entry has another result. */
+    CHECKED,
+    /** A request was answered, but did not have the effect that its sender expects. */
+    CONFLICT,
+    /** A persistent entry replaced it, or it became ephemeral again. */
+    MODE_CHANGED,
+    /** The registry was full, so it could not register. */
+    REFUSED,
+    CANCELLED,
+    /** It did not renew in time. */
+    EXPIRED,
+    /** Its node is gone, and it renewed at no other. */
+    ORPHANED,
+    /** Another node had removed it while this one was cut off. */
+    DROPPED;
+
+    /** Whether the instance is not registered after the event. */
+    boolean isEnd() {
+        return switch (this) {
+            case REFUSED, CANCELLED, EXPIRED, ORPHANED, DROPPED -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the instance entered or left the lists, or could not enter them. */
+    boolean isComingOrGoing() {
+        return isEnd() || this == REGISTERED || this == HIDDEN || this == SHOWN;
+    }
+
+    /** Whether an operator or a client decided this about the instance. It is remembered longer than other events. */
+    boolean isDecision() {
+        return switch (this) {
+            case STATUS_SET, STATUS_CLEARED, CANCELLED -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the registry caused the event, although a request may have been the occasion. */
+    boolean isAutomatic() {
+        return switch (this) {
+            case MOVED, HIDDEN, SHOWN, KEPT -> true;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,34 @@
+package io.rollcall.server.registry.history;
+
+import io.rollcall.replication.record.Dot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One event of an instance.
+ *
+ * @param atMillis milliseconds since the epoch by this node's clock; for repeated events, the last time
+ * @param says what happened, as the end of a sentence about the instance
+ * @param by who caused it; empty if the registry did, or if only another node knows
+ * @param write the write by which other nodes learn of the event; null if they do not
+ * @param times how often it happened
+ */
+public record InstanceEvent(long atMillis, EventType type, String says, String by, @Nullable Dot write, int times) {
+    /** Returns the name of the node that made the change, or {@code here} if it is this node's own observation. */
+    public String node(String here) {
+        return write == null || write.writer().equals(EntryHistory.LOG)
+                ? here
+                : write.writer().name();
+    }
+
+    boolean isRepetitionOf(InstanceEvent other) {
+        return type == EventType.CONFLICT && other.type == type && says.equals(other.says) && by.equals(other.by);
+    }
+
+    InstanceEvent by(String author) {
+        return new InstanceEvent(atMillis, type, says, author, write, times);
+    }
+
+    InstanceEvent times(int all) {
+        return new InstanceEvent(atMillis, type, says, by, write, all);
+    }
+}

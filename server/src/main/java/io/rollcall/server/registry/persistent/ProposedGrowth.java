@@ -1,0 +1,60 @@
+package io.rollcall.server.registry.persistent;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.replication.Admission;
+import io.rollcall.replication.RegistryFullException;
+import io.rollcall.replication.RequestOrigin;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Applies the limits of the registry to proposals. What a proposal adds counts from its admission until its answer, so
+ * that concurrent proposals cannot pass a limit together. Thread-safe.
+ */
+final class ProposedGrowth {
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicInteger instances = new AtomicInteger();
+    private volatile Admission admission = Admission.UNLIMITED;
+
+    void limitBy(Admission limits) {
+        admission = limits;
+    }
+
+    Admission admission() {
+        return admission;
+    }
+
+    /** Starts a proposal if the registry has room for {@code added} bytes, and for one more instance if it is new. */
+    CompletableFuture<ProposeResult> ifAdmitted(
+            InstanceKey key, long added, boolean isNew, Supplier<CompletableFuture<ProposeResult>> proposal) {
+        if (added <= 0) {
+            return proposal.get();
+        }
+        try {
+            reserve(key, added, isNew);
+        } catch (RegistryFullException full) {
+            return CompletableFuture.completedFuture(new ProposeResult.Full(String.valueOf(full.getMessage())));
+        }
+        return proposal.get().whenComplete((result, failure) -> {
+            bytes.addAndGet(-added);
+            instances.addAndGet(isNew ? -1 : 0);
+        });
+    }
+
+    private synchronized void reserve(InstanceKey key, long added, boolean isNew) {
+        admission.admit(key, added, isNew, RequestOrigin.CLIENT);
+        bytes.addAndGet(added);
+        instances.addAndGet(isNew ? 1 : 0);
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    int instances() {
+        return instances.get();
+    }
+}

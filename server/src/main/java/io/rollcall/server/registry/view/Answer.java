@@ -1,0 +1,43 @@
+package io.rollcall.server.registry.view;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+
+/** A rendered answer that can be sent any number of times. One that is too large for the cache is rendered each time. */
+@FunctionalInterface
+public interface Answer {
+    void writeTo(OutputStream out) throws IOException;
+
+    /** An answer in memory. */
+    final class Whole implements Answer {
+        private final ByteBuffer bytes;
+
+        Whole(ByteBuffer bytes) {
+            this.bytes = bytes;
+        }
+
+        static Whole of(byte[] bytes) {
+            return new Whole(ByteBuffer.wrap(bytes));
+        }
+
+        public int length() {
+            return bytes.limit();
+        }
+
+        /** The answer with its own position. Callers must not write to it. */
+        public ByteBuffer bytes() {
+            return bytes.duplicate();
+        }
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            if (bytes.hasArray()) {
+                out.write(bytes.array(), bytes.arrayOffset(), bytes.limit());
+            } else {
+                Channels.newChannel(out).write(bytes.duplicate());
+            }
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.replication.LiveInstance;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable hash table of applications by name. It has two levels, so that a change copies only the array of rows
+ * and one short row. A change of an application keeps its place in the order.
+ */
+final class ApplicationIndex {
+    private static final int ROWS = 256;
+    private static final ApplicationView[] NONE = {};
+
+    static final ApplicationIndex EMPTY = new ApplicationIndex(
+            Collections.nCopies(ROWS, NONE).toArray(ApplicationView[][]::new), StatusCounts.ZERO, 0);
+
+    private final ApplicationView[][] rows;
+    private final StatusCounts counts;
+    private final int size;
+
+    private ApplicationIndex(ApplicationView[][] rows, StatusCounts counts, int size) {
+        this.rows = rows;
+        this.counts = counts;
+        this.size = size;
+    }
+
+    /** The number of applications. */
+    int size() {
+        return size;
+    }
+
+    StatusCounts counts() {
+        return counts;
+    }
+
+    private static int row(String name) {
+        int hash = name.hashCode();
+        return (hash ^ (hash >>> 8) ^ (hash >>> 16)) & (ROWS - 1);
+    }
+
+    @Nullable
+    ApplicationView get(String name) {
+        for (ApplicationView application : rows[row(name)]) {
+            if (application.name().equals(name)) {
+                return application;
+            }
+        }
+        return null;
+    }
+
+    @Nullable
+    LiveInstance get(InstanceKey key) {
+        ApplicationView application = get(key.app());
+        return application == null ? null : application.get(key.id());
+    }
+
+    /**
+     * Returns a copy with instances added or replaced.
+     *
+     * @param changed by application, sorted by id
+     */
+    ApplicationIndex with(Map<String, List<LiveInstance>> changed) {
+        return replaced(changed.keySet(), (name, before) -> {
+            List<LiveInstance> instances = Objects.requireNonNull(changed.get(name));
+            return before == null ? ApplicationView.of(instances) : before.with(instances);
+        });
+    }
+
+    /** Returns a copy without instances that are given by application. */
+    ApplicationIndex without(Map<String, Set<String>> ids) {
+        return replaced(
+                ids.keySet(),
+                (name, before) -> before == null ? null : before.without(Objects.requireNonNull(ids.get(name))));
+    }
+
+    @FunctionalInterface
+    private interface Change {
+        @Nullable
+        ApplicationView apply(String name, @Nullable ApplicationView before);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
+    private ApplicationIndex replaced(Set<String> names, Change change) {
+        ApplicationView[][] next = rows.clone();
+        StatusCounts nextCounts = counts;
+        int nextSize = size;
+        for (String name : names) {
+            ApplicationView before = get(name);
+            ApplicationView after = change.apply(name, before);
+            if (after != before) {
+                next[row(name)] = replaced(next[row(name)], before, after);
+                nextCounts = nextCounts.replaced(counts(before), counts(after));
+                nextSize += (after == null ? 0 : 1) - (before == null ? 0 : 1);
+            }
+        }
+        return new ApplicationIndex(next, nextCounts, nextSize);
+    }
+
+    private static ApplicationView[] replaced(
+            ApplicationView[] row, @Nullable ApplicationView before, @Nullable ApplicationView after) {
+        List<ApplicationView> applications = new ArrayList<>(List.of(row));
+        int place = before == null ? applications.size() : applications.indexOf(before);
+        if (before != null) {
+            applications.remove(place);
+        }
+        if (after != null) {
+            applications.add(place, after);
+        }
+        return applications.toArray(NONE);
+    }
+
+    private static StatusCounts counts(@Nullable ApplicationView application) {
+        return application == null ? StatusCounts.ZERO : application.counts();
+    }
+
+    List<ApplicationView> all() {
+        List<ApplicationView> all = new ArrayList<>();
+        for (ApplicationView[] row : rows) {
+            Collections.addAll(all, row);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,95 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.replication.LiveInstance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One application as clients see it. Immutable.
+ *
+ * @param blocks the instances, sorted by id; at least one block
+ */
+record ApplicationView(String name, List<Block> blocks, StatusCounts counts) {
+    /** @param instances sorted by id; at least one */
+    static ApplicationView of(List<LiveInstance> instances) {
+        Block first = new Block(instances.get(0));
+        ApplicationView one = new ApplicationView(instances.get(0).key().app(), List.of(first), first.counts());
+        return instances.size() == 1 ? one : one.with(instances);
+    }
+
+    @Nullable
+    LiveInstance get(String id) {
+        return blocks.get(place(id)).get(id);
+    }
+
+    List<LiveInstance> instances() {
+        List<LiveInstance> all = new ArrayList<>();
+        blocks.forEach(block -> all.addAll(block.instances()));
+        return all;
+    }
+
+    /**
+     * Returns a copy with instances added or replaced.
+     *
+     * @param changed sorted by id
+     */
+    ApplicationView with(List<LiveInstance> changed) {
+        List<Block> next = new ArrayList<>(blocks);
+        StatusCounts nextCounts = counts;
+        // From the last block to the first, so that a split does not move the blocks that are still to change.
+        int end = changed.size();
+        while (end > 0) {
+            int place = place(changed.get(end - 1).key().id());
+            Block before = blocks.get(place);
+            int begin = end - 1;
+            while (begin > 0 && (place == 0 || changed.get(begin - 1).key().id().compareTo(before.firstId()) >= 0)) {
+                begin--;
+            }
+            List<Block> after = before.with(changed.subList(begin, end));
+            next.set(place, after.get(0));
+            next.addAll(place + 1, after.subList(1, after.size()));
+            nextCounts = nextCounts.replaced(before.counts(), StatusCounts.ZERO);
+            for (Block block : after) {
+                nextCounts = nextCounts.replaced(StatusCounts.ZERO, block.counts());
+            }
+            end = begin;
+        }
+        return new ApplicationView(name, next, nextCounts);
+    }
+
+    /** Returns a copy without the given instances, or null if no instance is left. Merges small neighbouring blocks. */
+    @Nullable
+    ApplicationView without(Set<String> ids) {
+        boolean[] touched = new boolean[blocks.size()];
+        ids.forEach(id -> touched[place(id)] = true);
+        List<Block> left = new ArrayList<>(blocks.size());
+        StatusCounts leftCounts = counts;
+        for (int i = 0; i < touched.length; i++) {
+            Block block = blocks.get(i);
+            if (touched[i]) {
+                Block kept = block.only(shown -> !ids.contains(shown.key().id()));
+                leftCounts = leftCounts.replaced(block.counts(), kept == null ? StatusCounts.ZERO : kept.counts());
+                if (kept == null) {
+                    continue;
+                }
+                block = kept;
+            }
+            int last = left.size() - 1;
+            if (last >= 0 && block.joins(left.get(last))) {
+                left.set(last, left.get(last).joined(block));
+            } else {
+                left.add(block);
+            }
+        }
+        return left.isEmpty() ? null : new ApplicationView(name, left, leftCounts);
+    }
+
+    /** Returns the index of the block that contains an id or would receive it. */
+    private int place(String id) {
+        int found = Block.find(id, blocks.size(), at -> blocks.get(at).firstId());
+        return found >= 0 ? found : Math.max(0, -found - 2);
+    }
+}

@@ -1,0 +1,41 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.InstanceKey;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The time of the last change of each instance, oldest first. Not thread-safe; owned by {@link ViewPublisher}. */
+final class ChangeTimes {
+    private final Map<InstanceKey, Long> nanos = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** @param nowNanos must not be earlier than in previous calls */
+    void changed(InstanceKey key, long nowNanos) {
+        nanos.put(key, nowNanos);
+    }
+
+    /** Removes and returns at most {@code most} instances whose last change was before {@code oldestNanos}. */
+    List<InstanceKey> expired(long oldestNanos, int most) {
+        List<InstanceKey> expired = new ArrayList<>();
+        Iterator<Map.Entry<InstanceKey, Long>> eldest = nanos.entrySet().iterator();
+        while (expired.size() < most && eldest.hasNext()) {
+            Map.Entry<InstanceKey, Long> next = eldest.next();
+            if (next.getValue() - oldestNanos >= 0) {
+                break;
+            }
+            expired.add(next.getKey());
+            eldest.remove();
+        }
+        return expired;
+    }
+
+    void forget(InstanceKey key) {
+        nanos.remove(key);
+    }
+
+    int size() {
+        return nanos.size();
+    }
+}

@@ -1,0 +1,33 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.server.registry.format.Pieces;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.zip.GZIPOutputStream;
+
+/** An answer that is not rendered yet. Each call renders it, with little memory at a time. */
+@FunctionalInterface
+interface Content {
+    void writeTo(Pieces.Sink out) throws IOException;
+
+    /** An answer that is rendered while it is sent. */
+    default Answer streamed() {
+        return out -> writeTo(out::write);
+    }
+
+    default Content gzipped() {
+        return out -> {
+            ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+            try (GZIPOutputStream gzip = new GZIPOutputStream(compressed, 8_192)) {
+                writeTo(piece -> {
+                    gzip.write(piece);
+                    if (compressed.size() >= 8_192) {
+                        out.add(compressed.toByteArray());
+                        compressed.reset();
+                    }
+                });
+            }
+            out.add(compressed.toByteArray());
+        };
+    }
+}

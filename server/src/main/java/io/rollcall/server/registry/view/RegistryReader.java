@@ -1,0 +1,236 @@
+package io.rollcall.server.registry.view;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.server.platform.measurement.TimeHistogram;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.EurekaXml;
+import io.rollcall.server.registry.format.GzipRecompressor;
+import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.format.JsonBytes;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers all reads of the registry. An answer is rendered once for each view, query and format, and cached until its
+ * source is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it is
+ * sent. Thread-safe.
+ */
+public final class RegistryReader {
+    private final ViewPublisher publisher;
+    private final InstanceJson instances;
+    private final AnswerRenderer renderer;
+    private final Cache<Key, Rendered> answers;
+    private final AnswerCollector collector = new AnswerCollector();
+    private final HeapBudget budget;
+    private final long cacheBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final OutsideHeap outsideHeap = new OutsideHeap();
+    private final Map<Rendering.Format, TimeHistogram> renderTimes = new EnumMap<>(Rendering.Format.class);
+
+    private static final Key FULL = new Key(Query.ALL, new Rendering(Rendering.Format.JSON, false, true));
+
+    private record Key(Query query, Rendering rendering) {}
+
+    /**
+     * The source is weak, because a rarely requested answer would otherwise keep a whole old view in memory.
+     *
+     * @param answer null if it must be streamed
+     */
+    private record Rendered(WeakReference<Object> source, Answer.@Nullable Whole answer, boolean recompressed) {
+        boolean isOf(Object current) {
+            return source.refersTo(current);
+        }
+    }
+
+    /**
+     * @param renewedAtMillis time of a lease's last renewal in milliseconds since the epoch, by this node's clock
+     * @param cacheBytes limit of the cached answers, which the publisher's heap budget may lower
+     */
+    public RegistryReader(ViewPublisher publisher, ToLongFunction<Lease> renewedAtMillis, long cacheBytes) {
+        this.publisher = publisher;
+        this.instances = new InstanceJson(renewedAtMillis);
+        this.budget = publisher.budget();
+        this.cacheBytes = cacheBytes;
+        this.renderer = new AnswerRenderer(instances, budget.capacity(Share.CACHED_ANSWERS));
+        for (Rendering.Format format : Rendering.Format.values()) {
+            renderTimes.put(format, new TimeHistogram());
+        }
+        this.answers = Caffeine.newBuilder()
+                .maximumWeight(cacheBytes)
+                .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.answer))
+                .build();
+        budget.report(Share.CACHED_ANSWERS, usedBytes::get);
+        trim();
+    }
+
+    /** Fits the caches to the room that the heap budget has for them now. Must be called regularly. */
+    public void trim() {
+        long capacity = budget.capacity(Share.CACHED_ANSWERS);
+        long blocks = renderer.trim(publisher.current(), capacity);
+        var eviction = answers.policy().eviction().orElseThrow();
+        eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
+        usedBytes.set(blocks + eviction.weightedSize().orElseThrow());
+    }
+
+    /** Approximate memory of a cached answer. It includes the query, because clients choose its length. */
+    static int weight(Query query, @Nullable Answer answer) {
+        int name = query instanceof Query.VirtualAddress address
+                ? 2 * address.vip().length()
+                : 0;
+        return 300 + name + (answer instanceof Answer.Whole whole ? whole.length() : 0);
+    }
+
+    /** Returns the answer to a query, or null if the application does not exist. */
+    public @Nullable Answer read(Query query, Rendering rendering) {
+        Answer ready = ready(query, rendering);
+        if (ready != null) {
+            return ready;
+        }
+        // One thread renders, and the others wait for its result.
+        Rendered made = answers.asMap().compute(new Key(query, rendering), (unused, other) -> {
+            RegistryView view = publisher.current();
+            Object now = source(query, view);
+            if (now == null || (other != null && other.isOf(now))) {
+                return now == null ? null : other;
+            }
+            return render(renderer.plan(query, rendering, view), rendering, now);
+        });
+        if (made != null && made.answer != null) {
+            return made.answer;
+        }
+        RegistryView view = publisher.current();
+        return source(query, view) == null
+                ? null
+                : renderer.plan(query, rendering, view).content().streamed();
+    }
+
+    /** Returns null if other answers that are being rendered leave no room for this one. */
+    private @Nullable Rendered render(AnswerRenderer.Plan plan, Rendering rendering, Object source) {
+        long begin = publisher.nanos();
+        // Joining the pieces of an answer takes the same memory again.
+        long maxBytes = Math.min(budget.capacity(Share.CACHED_ANSWERS) / 2, budget.heapBytes() / 16);
+        try {
+            Answer.Whole whole = plan.isWorthKeeping() ? collector.collect(plan.content(), maxBytes) : null;
+            return new Rendered(new WeakReference<>(source), whole, false);
+        } catch (AnswerCollector.NoRoomException noRoom) {
+            return noRoom.isTooLarge ? new Rendered(new WeakReference<>(source), null, false) : null;
+        } finally {
+            Objects.requireNonNull(renderTimes.get(rendering.format())).add(publisher.nanos() - begin);
+        }
+    }
+
+    /** The same, but never renders: returns null if the cache has no current answer. */
+    public @Nullable Answer ready(Query query, Rendering rendering) {
+        Object source = source(query, publisher.current());
+        Rendered kept = answers.getIfPresent(new Key(query, rendering));
+        return kept != null && source != null && kept.isOf(source) ? kept.answer : null;
+    }
+
+    /** Returns the part of the view that an answer depends on. The answer changes only if this object is replaced. */
+    private static @Nullable Object source(Query query, RegistryView view) {
+        if (query instanceof Query.Delta) {
+            return view;
+        }
+        return query instanceof Query.OneApplication one ? view.applications().get(one.name()) : view.applications();
+    }
+
+    /** Every change replaces this object. */
+    ApplicationIndex applications() {
+        return publisher.current().applications();
+    }
+
+    /**
+     * Replaces the cached full list in compressed JSON by a smaller encoding, unless {@code goOn} returns false. This can
+     * take seconds, blocks no reader, and is discarded if the list changes meanwhile. For one thread.
+     */
+    void recompress(BooleanSupplier goOn) {
+        Rendered cached = answers.getIfPresent(FULL);
+        Answer.Whole whole = cached == null ? null : cached.answer;
+        if (cached == null
+                || cached.recompressed
+                || !cached.isOf(applications())
+                || whole == null
+                || whole.length() > Math.min(cacheBytes / 8, budget.capacity(Share.CACHED_ANSWERS) / 2)) {
+            return;
+        }
+        byte[] original = whole.bytes().array();
+        byte[] smaller = GzipRecompressor.recompress(original, goOn);
+        if (smaller != null || goOn.getAsBoolean()) {
+            Answer.Whole kept = new Answer.Whole(outsideHeap.hold(smaller == null ? original : smaller));
+            answers.asMap().replace(FULL, cached, new Rendered(cached.source, kept, true));
+        }
+    }
+
+    /** How long it took to render the answers that no cache had. */
+    public Map<Rendering.Format, TimeHistogram> renderTimes() {
+        return Collections.unmodifiableMap(renderTimes);
+    }
+
+    public long renderings() {
+        return renderTimes.values().stream().mapToLong(TimeHistogram::count).sum();
+    }
+
+    public @Nullable LiveInstance firstWithId(String id) {
+        return publisher.current().firstWithId(id);
+    }
+
+    /** The instances of one application, sorted by id, or null if it does not exist. */
+    public @Nullable List<LiveInstance> instances(String application) {
+        ApplicationView view = publisher.current().applications().get(application);
+        return view == null ? null : view.instances();
+    }
+
+    /** Renders the answer for one instance, with its latest renewal. */
+    public byte[] instance(LiveInstance held, Rendering.Format format) {
+        return format == Rendering.Format.XML
+                ? EurekaXml.instance(instances.decode(DataCenterCorrection.of(held)))
+                : new JsonBytes(1_500)
+                        .add("{\"instance\":")
+                        .add(entity(held))
+                        .add('}')
+                        .toArray();
+    }
+
+    /** Renders one instance as a JSON object without a wrapper, for the items of a batch. */
+    public byte[] entity(LiveInstance held) {
+        JsonBytes json = new JsonBytes(1_500);
+        instances.write(json, DataCenterCorrection.of(held));
+        return json.toArray();
+    }
+
+    /** All status overrides as a JSON object from instance id to status. */
+    public byte[] overrides() {
+        return RegistrySummary.overrides(publisher.current());
+    }
+
+    /** The number of instances of each application, by status. */
+    public SortedMap<String, StatusCounts> counts() {
+        SortedMap<String, StatusCounts> counts = new TreeMap<>();
+        applications().all().forEach(application -> counts.put(application.name(), application.counts()));
+        return counts;
+    }
+
+    /** The version of the current view. */
+    public long version() {
+        return publisher.current().version();
+    }
+
+    public byte[] summary() {
+        return RegistrySummary.counts(publisher.current());
+    }
+}

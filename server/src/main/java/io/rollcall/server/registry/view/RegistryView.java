@@ -1,0 +1,63 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.LiveInstance;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable snapshot of the registry: all applications and the recent changes. Both are from the same moment, so the
+ * hash code of a delta is also that of the full list.
+ *
+ * @param version rises with each change and each expiry of recent changes
+ */
+public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent) {
+    static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE);
+
+    RegistryView with(ChangeBatch batch) {
+        ApplicationIndex next = applications
+                .without(ChangeBatch.ids(batch.gone(), applications))
+                .with(batch.shown());
+        return new RegistryView(version + batch.size(), next, recent.with(batch, applications, next));
+    }
+
+    RegistryView withoutRecent(Collection<InstanceKey> expired) {
+        return new RegistryView(version + 1, applications, recent.without(expired));
+    }
+
+    public @Nullable LiveInstance get(InstanceKey key) {
+        return applications.get(key);
+    }
+
+    /** The instances of the accepted applications, in lists of at most 64. Nothing is copied. */
+    public List<List<LiveInstance>> parts(Predicate<String> wanted) {
+        return applications.all().stream()
+                .filter(application -> wanted.test(application.name()))
+                .flatMap(application -> application.blocks().stream())
+                .map(Block::instances)
+                .toList();
+    }
+
+    @Nullable
+    LiveInstance firstWithId(String id) {
+        for (ApplicationView application : applications.all()) {
+            LiveInstance found = application.get(id);
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    List<List<Block>> matching(Predicate<LiveInstance> wanted) {
+        return applications.all().stream()
+                .map(application -> application.blocks().stream()
+                        .flatMap(block -> Stream.ofNullable(block.only(wanted)))
+                        .toList())
+                .filter(blocks -> !blocks.isEmpty())
+                .toList();
+    }
+}

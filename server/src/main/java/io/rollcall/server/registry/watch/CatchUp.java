@@ -1,0 +1,86 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.MissedChanges;
+import io.rollcall.replication.ReaderPosition;
+import io.rollcall.replication.ReplicaSnapshot;
+import io.rollcall.server.registry.persistent.PersistentEntries;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds what watchers missed that join a round with a token.
+ *
+ * <p>The search runs under the replica's lock and blocks writers. It therefore runs once for all watchers with the same
+ * position, and for few positions in each round. Confined to the hub's loop.
+ */
+final class CatchUp {
+    /** Largest difference between a token's time and this node's clock. Tombstones are kept longer than that. */
+    static final long MAX_TOKEN_AGE_MINUTES = 10;
+
+    private static final int MAX_POSITIONS = 8;
+
+    /** A watcher that missed more instances gets a full snapshot. */
+    private static final int MAX_MISSED = 20_000;
+
+    private final PersistentEntries entries;
+    private final WatchJson json;
+    /** Current time in minutes since the epoch. */
+    private final long minute;
+
+    private final Map<ReaderPosition, MissedChanges> missed = new HashMap<>();
+    private final Map<Resumed, Optional<Frames<WatchFilter.Change>>> frames = new HashMap<>();
+
+    private record Resumed(WatchToken since, WatcherGroup group) {}
+
+    CatchUp(PersistentEntries entries, WatchJson json, long minute) {
+        this.entries = entries;
+        this.json = json;
+        this.minute = minute;
+    }
+
+    boolean isFull() {
+        return missed.size() >= MAX_POSITIONS;
+    }
+
+    /** Adds a watcher. If its token has expired or has another filter, the watcher gets a full snapshot. */
+    void join(Watcher watcher) {
+        WatchToken at = watcher.position();
+        if (at == null) {
+            return;
+        }
+        if (at.filter() == watcher.group.fingerprint && Math.abs(minute - at.minute()) <= MAX_TOKEN_AGE_MINUTES) {
+            missed.put(at.position(), MissedChanges.EVERYTHING);
+        } else {
+            watcher.moveTo(null);
+        }
+    }
+
+    /** Runs under the replica's lock. */
+    void find(ReplicaSnapshot snapshot) {
+        missed.replaceAll((position, unknown) -> snapshot.since(position, MAX_MISSED));
+    }
+
+    /** Whether the token contains writes that this node has not received yet. */
+    boolean isAhead(WatchToken since, Round now) {
+        MissedChanges lacks = missed.get(since.position());
+        return lacks instanceof MissedChanges.NotYet
+                || (lacks instanceof MissedChanges.These && since.raftMost() > now.raft());
+    }
+
+    /** The changes between a token and a round; empty if the watcher needs a full snapshot. */
+    Optional<Frames<WatchFilter.Change>> since(WatchToken since, WatcherGroup group, Round now) {
+        if (isAhead(since, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
+            return Optional.empty();
+        }
+        return frames.computeIfAbsent(new Resumed(since, group), unused -> entries.changedSince(since.raftAll())
+                .map(persistent -> {
+                    Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
+                    keys.addAll(persistent);
+                    return group.missed(keys, since, now, json);
+                }));
+    }
+}

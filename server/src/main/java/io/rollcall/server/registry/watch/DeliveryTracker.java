@@ -1,0 +1,107 @@
+package io.rollcall.server.registry.watch;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.wire.PeerAnswer.Watching;
+import io.rollcall.replication.wire.PeerRequest.DeliveryQuery;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Checks whether all watchers of all nodes have received a change.
+ *
+ * <p>The node that drains an instance sends the same numbered query to each node repeatedly. A queried node starts its
+ * check once it has the change itself. Thread-safe.
+ */
+public final class DeliveryTracker {
+    /** Longest check on a queried node. The querying node gives up earlier. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Duration QUERY_INTERVAL = Duration.ofMillis(20);
+    private static final int MAX_CHECKS = 10_000;
+
+    private final WatchHub hub;
+    private final WatchSource source;
+    private final Others others;
+    private final Loop loop;
+    private final AtomicLong numbers;
+    /** Running and finished checks by the number of their query. */
+    private final Cache<Long, CompletableFuture<DeliveryCheck.Result>> checks = Caffeine.newBuilder()
+            .expireAfterWrite(CHECK_TIMEOUT.multipliedBy(2))
+            .maximumSize(MAX_CHECKS)
+            .build();
+
+    @FunctionalInterface
+    public interface Others {
+        /** Queries all other nodes. {@code whenAll} receives an answer by node name, empty if a node gave none. */
+        void ask(DeliveryQuery query, Consumer<Map<String, Optional<Watching>>> whenAll);
+    }
+
+    /** The last answer of each node, and whether every node that is ready has delivered the change to all watchers. */
+    public record Report(boolean complete, SortedMap<String, Optional<Watching>> nodes) {}
+
+    /** @param firstNumber number before the first query; two nodes should not start with the same one */
+    public DeliveryTracker(WatchHub hub, WatchSource source, Others others, Loop loop, long firstNumber) {
+        this.hub = hub;
+        this.source = source;
+        this.others = others;
+        this.loop = loop;
+        this.numbers = new AtomicLong(firstNumber);
+    }
+
+    /**
+     * Completes once all watchers have received everything that this node has written so far, or after {@code atMost}.
+     *
+     * @param raft log position of the change to a persistent entry that has to be delivered too; 0 if none
+     */
+    public CompletableFuture<Report> begin(long raft, Duration atMost) {
+        DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft);
+        CompletableFuture<Report> report = new CompletableFuture<>();
+        long until = loop.nanos() + atMost.toNanos();
+        loop.execute(() -> ask(query, until, report));
+        return report;
+    }
+
+    private void ask(DeliveryQuery query, long until, CompletableFuture<Report> report) {
+        Watching here = watching(query);
+        others.ask(query, said -> {
+            TreeMap<String, Optional<Watching>> all = new TreeMap<>(said);
+            all.put(source.node(), Optional.of(here));
+            boolean done = all.values().stream()
+                    .allMatch(one -> one.isPresent()
+                            && (one.get().state() == Watching.State.TOLD
+                                    || one.get().state() == Watching.State.NOT_READY));
+            if (done || loop.nanos() >= until) {
+                report.complete(new Report(done, all));
+            } else {
+                loop.after(QUERY_INTERVAL, () -> ask(query, until, report));
+            }
+        });
+    }
+
+    /** Answers a query: whether the watchers of this node have received the change. */
+    public Watching watching(DeliveryQuery query) {
+        Pollers.Polling polling = hub.pollers().count();
+        CompletableFuture<DeliveryCheck.Result> check =
+                source.mayBeRead() && source.includes(query.upTo(), query.raft())
+                        ? checks.get(query.number(), unused -> hub.whenDelivered(CHECK_TIMEOUT))
+                        : checks.getIfPresent(query.number());
+        Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
+        int watchers = 0;
+        int behind = hub.watchers();
+        if (check != null) {
+            DeliveryCheck.Result result = check.getNow(null);
+            state = result == null || result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;
+            watchers = result == null ? 0 : result.watchers();
+            behind = result == null ? behind : result.behind();
+        }
+        return new Watching(state, watchers, behind, polling.addresses(), polling.slowest());
+    }
+}

@@ -1,0 +1,54 @@
+package io.rollcall.server.registry.watch;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/** Counts clients that poll the registry instead of watching it, by address. Thread-safe. */
+public final class Pollers {
+    /** An address without a request for this long is no longer counted. */
+    private static final Duration EXPIRY = Duration.ofMinutes(5);
+
+    /** Of Eureka clients. Several clients behind one address look like one that polls more often. */
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(30);
+
+    private static final int MAX_ADDRESSES = 50_000;
+
+    private final ConcurrentHashMap<InetAddress, Poll> polls = new ConcurrentHashMap<>();
+    private final LongSupplier nanos;
+
+    /** Time of the last request, or of the answer to a long poll, and the interval before it; 0 after the first one. */
+    private record Poll(long last, long interval) {}
+
+    Pollers(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    public void polled(InetAddress address) {
+        polled(address, Duration.ZERO);
+    }
+
+    /** Counts a request that is answered after {@code wait} at the latest. The next one is expected after that. */
+    void polled(InetAddress address, Duration wait) {
+        long now = nanos.getAsLong();
+        if (polls.size() >= MAX_ADDRESSES && !polls.containsKey(address)) {
+            return;
+        }
+        polls.compute(
+                address, (unused, before) -> new Poll(now + wait.toNanos(), before == null ? 0 : now - before.last));
+    }
+
+    /** The longest time between two requests of one address is at least 30 s, or 0 without pollers. */
+    public record Polling(int addresses, Duration slowest) {}
+
+    public Polling count() {
+        long now = nanos.getAsLong();
+        polls.values().removeIf(poll -> now - poll.last > EXPIRY.toNanos());
+        long slowest = polls.values().stream()
+                .mapToLong(poll -> Math.max(poll.interval, now - poll.last))
+                .reduce(DEFAULT_INTERVAL.toNanos(), Math::max);
+        int addresses = polls.size();
+        return new Polling(addresses, addresses == 0 ? Duration.ZERO : Duration.ofNanos(slowest));
+    }
+}

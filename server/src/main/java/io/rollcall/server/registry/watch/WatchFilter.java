@@ -1,0 +1,92 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Vips;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.registry.view.RegistryView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the instances that a watcher wants. An instance must match all three conditions; an empty set matches every
+ * instance.
+ *
+ * @param vips virtual addresses, plain or secure
+ * @param prefixes of application names
+ */
+public record WatchFilter(SortedSet<String> apps, SortedSet<String> vips, SortedSet<String> prefixes) {
+    public static final WatchFilter ALL = new WatchFilter(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+
+    /** Most names in each set. */
+    public static final int MOST = 200;
+
+    public WatchFilter {
+        apps = upperCase(apps);
+        vips = Collections.unmodifiableSortedSet(new TreeSet<>(vips));
+        prefixes = upperCase(prefixes);
+    }
+
+    private static SortedSet<String> upperCase(Collection<String> names) {
+        TreeSet<String> upper = new TreeSet<>();
+        names.forEach(name -> upper.add(name.toUpperCase(Locale.ROOT)));
+        return Collections.unmodifiableSortedSet(upper);
+    }
+
+    boolean wantsApplication(String app) {
+        return (apps.isEmpty() || apps.contains(app))
+                && (prefixes.isEmpty() || prefixes.stream().anyMatch(app::startsWith));
+    }
+
+    boolean wants(LiveInstance shown) {
+        return wantsApplication(shown.key().app())
+                && (vips.isEmpty()
+                        || vips.stream()
+                                .anyMatch(vip -> Vips.contains(shown.encoded().vips(), vip)
+                                        || Vips.contains(shown.encoded().secureVips(), vip)));
+    }
+
+    /** A change of one instance. {@code now} is null if it was removed. */
+    record Change(InstanceKey key, @Nullable LiveInstance now, boolean isNew) {}
+
+    /**
+     * Lists the changes of {@code keys} since the view {@code before}. If that is null, the watcher gets a removal even
+     * for an instance that it never knew.
+     */
+    List<Change> changes(Collection<InstanceKey> keys, @Nullable RegistryView before, RegistryView now) {
+        List<Change> changes = new ArrayList<>();
+        for (InstanceKey key : keys) {
+            if (!wantsApplication(key.app())) {
+                continue;
+            }
+            LiveInstance was = before == null ? null : wanted(before.get(key));
+            LiveInstance is = wanted(now.get(key));
+            boolean same = is == null ? was == null : was != null && isSame(was, is);
+            if (before == null || !same) {
+                changes.add(new Change(key, is, before != null && was == null));
+            }
+        }
+        return changes;
+    }
+
+    private @Nullable LiveInstance wanted(@Nullable LiveInstance shown) {
+        return shown != null && wants(shown) ? shown : null;
+    }
+
+    /** A change of the lease's home is not a change to watchers. */
+    private static boolean isSame(LiveInstance one, LiveInstance other) {
+        return one.status() == other.status()
+                && one.overriddenStatus() == other.overriddenStatus()
+                && one.encoded().equals(other.encoded());
+    }
+
+    /** The same on every node, and unambiguous, because no name has a comma or begins with a space. */
+    String text() {
+        return apps + "," + vips + "," + prefixes;
+    }
+}

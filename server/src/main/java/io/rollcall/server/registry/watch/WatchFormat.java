@@ -1,0 +1,66 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.registry.format.Pieces;
+import java.util.List;
+
+/** The wire format of a watch. Pure functions. */
+enum WatchFormat {
+    EVENTS {
+        @Override
+        Frames.Framing changes(String partialToken, String token) {
+            return (changes, first, last) -> joined(
+                    "event: changes\ndata: {" + (last ? "" : "\"complete\":false,") + "\"changes\":[",
+                    changes,
+                    "]}\nid: " + (last ? token : partialToken) + "\n\n");
+        }
+
+        @Override
+        Frames.Framing snapshot(String token) {
+            return (instances, first, last) -> joined(
+                    "event: snapshot\ndata: {\"complete\":" + last + ",\"instances\":[",
+                    instances,
+                    last ? "]}\nid: " + token + "\n\n" : "]}\n\n");
+        }
+    },
+
+    DOCUMENT {
+        @Override
+        Frames.Framing changes(String partialToken, String token) {
+            return document("{\"token\":\"" + token + "\",\"snapshot\":false,\"changes\":[");
+        }
+
+        @Override
+        Frames.Framing snapshot(String token) {
+            return document("{\"token\":\"" + token + "\",\"snapshot\":true,\"instances\":[");
+        }
+
+        private Frames.Framing document(String head) {
+            return (objects, first, last) -> {
+                String more = objects.length == 0 ? "" : ",";
+                return joined(first ? head : more, objects, last ? "]}" : "");
+            };
+        }
+    };
+
+    /** Sent first, and then whenever there is nothing else to send. */
+    static final byte[] BEAT = EurekaJson.utf8(": beat\n\n");
+
+    /** The same for a long poll: JSON allows white space in front of the document. */
+    static final byte[] BLANK = EurekaJson.utf8(" ");
+
+    static final byte[] BYE = EurekaJson.utf8("event: bye\ndata: {\"why\":\"this node is stopping\"}\n\n");
+
+    /** Frames a list of changes. A watcher that received only some of the frames has {@code partialToken}. */
+    abstract Frames.Framing changes(String partialToken, String token);
+
+    abstract Frames.Framing snapshot(String token);
+
+    byte[] noChanges(String token) {
+        return changes(token, token).frame(new byte[0], true, true);
+    }
+
+    private static byte[] joined(String head, byte[] body, String tail) {
+        return Pieces.join(List.of(EurekaJson.utf8(head), body, EurekaJson.utf8(tail)));
+    }
+}

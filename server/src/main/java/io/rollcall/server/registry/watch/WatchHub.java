@@ -1,0 +1,331 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.measurement.LimitHits;
+import io.rollcall.server.platform.measurement.TimeHistogram;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends changes of the visible instances to all watchers, in {@link Round}s. It renders each change once for all
+ * watchers with the same filter and format.
+ *
+ * <p>A watcher that cannot accept data stays at its last position. Once it is writable again, it receives what it
+ * missed, as if it had reconnected with its token. This is the only way to catch up: after a burst, after a lost
+ * connection, and on another node.
+ *
+ * <p>Any thread may call the public methods. Everything else runs on the loop.
+ */
+public final class WatchHub {
+    /** Shortest time between two rounds. Changes that arrive in between are sent together. */
+    private static final Duration ROUND_INTERVAL = Duration.ofMillis(2);
+
+    private static final Duration NOT_READY_RETRY = Duration.ofMillis(200);
+    /** How long a watcher waits for writes that only another node has. After that, it gets a full snapshot. */
+    private static final Duration REPLICATION_WAIT = Duration.ofSeconds(1);
+
+    private static final Duration REPLICATION_RETRY = Duration.ofMillis(40);
+    private static final int MAX_JOINING = 100;
+
+    /** How many rendered instances, of which size, the groups share within a round. */
+    private static final int MAX_KEPT_INSTANCES = 1_000;
+
+    private static final int MAX_KEPT_BYTES = 8_192;
+
+    private final WatchSource source;
+    private final Function<LiveInstance, byte[]> json;
+    private final Loop loop;
+    private final InstantSource wall;
+    private final Duration longestLag;
+    private final LimitHits limitHits = new LimitHits();
+    private final WatcherAdmission admission;
+    private final Pollers pollers;
+    private final Watchers watchers;
+    private final WatcherWriter writer;
+    private final KeepAlive keepAlive;
+    private final ArrayDeque<Watcher> joinQueue = new ArrayDeque<>();
+    private final AtomicBoolean roundRequested = new AtomicBoolean();
+    private @Nullable Round lastRound;
+
+    /** Shared by all groups while a round is sent. Afterwards it is null, so that slow watchers do not keep it. */
+    private @Nullable IdentityHashMap<LiveInstance, byte[]> renderedInRound;
+
+    private long lastRoundAt;
+    private boolean ticking;
+
+    public WatchHub(
+            WatchSource source,
+            Function<LiveInstance, byte[]> json,
+            Loop loop,
+            InstantSource wall,
+            WatchLimits limits) {
+        this.source = source;
+        this.json = json;
+        this.loop = loop;
+        this.wall = wall;
+        this.longestLag = limits.lag();
+        this.admission = new WatcherAdmission(limits, limitHits);
+        this.pollers = new Pollers(loop::nanos);
+        this.watchers = new Watchers(admission);
+        this.writer = new WatcherWriter(watchers, loop, limitHits, this::join);
+        this.keepAlive = new KeepAlive(watchers, writer, this::end);
+        source.follow(() -> admission.count() > 0, loop::nanos, this::requestRound);
+    }
+
+    /** Returns why a watcher is refused. If it is admitted, the caller must call {@link #watch}. */
+    public Optional<String> admit(InetAddress address) {
+        return admission.admit(address);
+    }
+
+    public Pollers pollers() {
+        return pollers;
+    }
+
+    public int watchers() {
+        return admission.count();
+    }
+
+    /** The number of watchers that are long polls. */
+    public int polls() {
+        return watchers.polls();
+    }
+
+    /** The number of long polls, or of streams, whose connection accepts no data. */
+    public int lagging(boolean isPoll) {
+        return writer.lagging(isPoll);
+    }
+
+    /** The time from a change until it was written to a watcher. */
+    public TimeHistogram deliveries() {
+        return writer.deliveries();
+    }
+
+    /** The number of watchers that were refused or disconnected because of a limit. */
+    public long limitHits(Key<?> limit) {
+        return limitHits.of(limit);
+    }
+
+    public Watcher watch(WatchRequest request, WatcherConnection connection) {
+        Watcher watcher = new Watcher(request, connection, loop.nanos() + REPLICATION_WAIT.toNanos());
+        loop.execute(() -> start(watcher));
+        return watcher;
+    }
+
+    private void start(Watcher watcher) {
+        if (watcher.isGone()) {
+            return;
+        }
+        if (admission.isClosed()) {
+            end(watcher);
+            return;
+        }
+        Duration patience = watcher.request.patience();
+        if (patience != null) {
+            watcher.timer = loop.after(patience, () -> timeOut(watcher));
+            pollers.polled(watcher.request.address(), patience);
+        } else if (watcher.connection.canWrite()) {
+            watcher.connection.write(WatchFormat.BEAT);
+        }
+        watchers.add(watcher);
+        join(watcher);
+        if (!ticking) {
+            ticking = true;
+            loop.after(KeepAlive.TICK, this::tick);
+        }
+    }
+
+    /** Removes a watcher whose connection has ended. Idempotent. */
+    public void gone(Watcher watcher) {
+        loop.execute(() -> watchers.remove(watcher));
+    }
+
+    /** Schedules a round. Any thread may call this. */
+    private void requestRound() {
+        if (roundRequested.compareAndSet(false, true)) {
+            loop.execute(this::round);
+        }
+    }
+
+    private void round() {
+        long early = lastRoundAt + ROUND_INTERVAL.toNanos() - loop.nanos();
+        boolean isEarly = early > 0 && lastRound != null;
+        if (isEarly || !source.mayBeRead()) {
+            loop.after(isEarly ? Duration.ofNanos(early) : NOT_READY_RETRY, this::round);
+            return;
+        }
+        roundRequested.set(false);
+        lastRoundAt = loop.nanos();
+        sendRound();
+        if (!joinQueue.isEmpty()) {
+            requestRound();
+        }
+    }
+
+    private void sendRound() {
+        long minute = wall.millis() / 60_000;
+        CatchUp catchUp = new CatchUp(source.entries(), new WatchJson(json), minute);
+        List<Watcher> joining = new ArrayList<>();
+        while (joining.size() < MAX_JOINING && !catchUp.isFull() && !joinQueue.isEmpty()) {
+            Watcher next = joinQueue.remove();
+            if (!next.isGone()) {
+                catchUp.join(next);
+                joining.add(next);
+            }
+        }
+        watchers.runOrDisconnect(joining, () -> {
+            Round before = lastRound;
+            Round now = source.capture(catchUp, minute);
+            lastRound = now;
+            if (before != null && !now.keys().isEmpty()) {
+                sendChanges(before, now);
+            }
+            for (Watcher watcher : joining) {
+                if (!watcher.isGone()) {
+                    watchers.runOrDisconnect(List.of(watcher), () -> resume(watcher, catchUp, now));
+                }
+            }
+        });
+    }
+
+    private void sendChanges(Round before, Round now) {
+        renderedInRound = new IdentityHashMap<>();
+        WatchJson once = new WatchJson(this::renderOnce);
+        for (WatcherGroup group : watchers.groups()) {
+            watchers.runOrDisconnect(group.watchers, () -> {
+                Frames<?> frames = group.changes(before, now, once).orElse(null);
+                if (frames == null) {
+                    return;
+                }
+                WatchToken token = group.token(now);
+                for (Watcher watcher : List.copyOf(group.watchers)) {
+                    watcher.owe(now.changedAt());
+                    if (watcher.isCurrent()) {
+                        writer.send(watcher, frames, token);
+                    } else {
+                        watcher.missRound();
+                    }
+                }
+            });
+        }
+        renderedInRound = null;
+    }
+
+    private byte[] renderOnce(LiveInstance shown) {
+        boolean isKept = renderedInRound != null
+                && (renderedInRound.size() < MAX_KEPT_INSTANCES || renderedInRound.containsKey(shown))
+                && shown.encoded().members().length <= MAX_KEPT_BYTES;
+        return isKept ? Objects.requireNonNull(renderedInRound).computeIfAbsent(shown, json) : json.apply(shown);
+    }
+
+    private void join(Watcher watcher) {
+        watcher.join();
+        joinQueue.add(watcher);
+        requestRound();
+    }
+
+    private void resume(Watcher watcher, CatchUp catchUp, Round now) {
+        WatchToken since = watcher.position();
+        if (since != null && catchUp.isAhead(since, now) && loop.nanos() < watcher.replicationDeadline) {
+            loop.after(REPLICATION_RETRY, () -> join(watcher));
+            return;
+        }
+        watcher.joined();
+        WatcherGroup group = watcher.group;
+        Optional<Frames<WatchFilter.Change>> missed =
+                since == null ? Optional.empty() : catchUp.since(since, group, now);
+        if (missed.isEmpty()) {
+            WatcherGroup.Snapshot snapshot = group.snapshot(now, loop.nanos(), new WatchJson(json));
+            watcher.moveTo(null);
+            if (snapshot.of().number() != now.number()) {
+                watcher.missRound();
+            }
+            writer.send(watcher, snapshot.frames(), group.token(snapshot.of()));
+        } else if (missed.get().areEmpty() && watcher.request.isPoll()) {
+            // The poll waits for the next change.
+            watcher.moveTo(group.token(now));
+        } else {
+            writer.send(watcher, missed.get(), group.token(now));
+        }
+    }
+
+    private void tick() {
+        if (admission.isClosed()) {
+            return;
+        }
+        loop.after(KeepAlive.TICK, this::tick);
+        if (admission.count() == 0) {
+            lastRound = null;
+            return;
+        }
+        watchers.groups().forEach(group -> group.dropOldSnapshot(loop.nanos()));
+        // Positions advance without visible changes, too. A round puts them into the tokens.
+        requestRound();
+        writer.disconnectLagging(longestLag);
+        keepAlive.tick(lastRound);
+    }
+
+    private void timeOut(Watcher watcher) {
+        if (watcher.isGone() || watcher.isWriting()) {
+            return;
+        }
+        WatchToken token =
+                watcher.isCurrent() && lastRound != null ? watcher.group.token(lastRound) : watcher.position();
+        if (token == null) {
+            watchers.disconnect(watcher);
+            return;
+        }
+        watcher.joined();
+        writer.send(watcher, Frames.of(watcher.group.format.noChanges(token.text())), token);
+    }
+
+    /** Completes once every watcher has received all changes made so far, or {@code within} is over. Thread-safe. */
+    CompletableFuture<DeliveryCheck.Result> whenDelivered(Duration within) {
+        CompletableFuture<DeliveryCheck.Result> result = new CompletableFuture<>();
+        long until = loop.nanos() + within.toNanos();
+        loop.execute(() -> {
+            if (source.mayBeRead()) {
+                sendRound();
+            }
+            new DeliveryCheck(watchers.all(), loop, until, result).start();
+        });
+        return result;
+    }
+
+    private void end(Watcher watcher) {
+        if (watcher.request.isPoll()) {
+            timeOut(watcher);
+        } else if (watcher.isWithinFrame()) {
+            watcher.connection.abort();
+        } else {
+            if (!watcher.isWriting() && writer.canWrite(watcher)) {
+                watcher.connection.write(WatchFormat.BYE);
+            }
+            watcher.connection.finish();
+        }
+        watchers.remove(watcher);
+    }
+
+    /** Ends the responses of all watchers with a notice. */
+    public CompletableFuture<Void> end() {
+        admission.close();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        loop.execute(() -> {
+            watchers.all().forEach(this::end);
+            ended.complete(null);
+        });
+        return ended;
+    }
+}

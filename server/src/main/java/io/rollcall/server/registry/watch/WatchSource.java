@@ -1,0 +1,104 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.ReaderPosition;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The view that watchers follow, with its position in every write stream. Collects the keys of changed instances until
+ * the next {@link Round}. Thread-safe, except for {@link #capture}.
+ */
+public final class WatchSource {
+    private final ViewPublisher publisher;
+    private final Replica replica;
+    private final PersistentEntries entries;
+    private final BooleanSupplier mayBeRead;
+    /** Guarded by the lock under which the view changes; {@link PersistentEntries#atOneMoment} holds it too. */
+    private Set<InstanceKey> changedKeys = new LinkedHashSet<>();
+
+    /** When the first of these keys was added. Guarded by the same lock. */
+    private long changedAt;
+
+    private long rounds;
+
+    /**
+     * @param publisher receives the changes of {@code entries}, which include those of {@code replica}
+     * @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before
+     */
+    public WatchSource(ViewPublisher publisher, Replica replica, PersistentEntries entries, BooleanSupplier mayBeRead) {
+        this.publisher = publisher;
+        this.replica = replica;
+        this.entries = entries;
+        this.mayBeRead = mayBeRead;
+    }
+
+    /** Starts to collect changed keys while {@code wanted}, and runs {@code whenChanged} after each change. */
+    void follow(BooleanSupplier wanted, LongSupplier nanos, Runnable whenChanged) {
+        publisher.listen(key -> {
+            if (wanted.getAsBoolean()) {
+                changedAt = changedKeys.isEmpty() ? nanos.getAsLong() : changedAt;
+                changedKeys.add(key);
+                whenChanged.run();
+            }
+        });
+    }
+
+    boolean mayBeRead() {
+        return mayBeRead.getAsBoolean();
+    }
+
+    PersistentEntries entries() {
+        return entries;
+    }
+
+    String node() {
+        return replica.self().name();
+    }
+
+    /** The position after all ephemeral writes of this node. */
+    Vector ownWrites() {
+        return new Vector(
+                new TreeMap<>(Map.of(replica.self(), replica.protocol().lastSeq())));
+    }
+
+    /**
+     * Takes the collected keys, the view, and its position at one moment, at which {@code catchUp} also searches for
+     * missed changes. Confined to the hub's loop.
+     */
+    Round capture(CatchUp catchUp, long minute) {
+        Round[] captured = new Round[1];
+        long number = ++rounds;
+        replica.readSnapshot(snapshot -> {
+            catchUp.find(snapshot);
+            ReaderPosition position = snapshot.position();
+            // Last, so that a failure above does not lose the changed keys.
+            entries.atOneMoment(seq -> {
+                captured[0] = new Round(number, changedKeys, publisher.current(), position, seq, minute, changedAt);
+                changedKeys = new LinkedHashSet<>();
+            });
+        });
+        return captured[0];
+    }
+
+    /** Whether the view includes these writes; {@code raft} is 0 without a change to a persistent entry. */
+    boolean includes(Vector ephemeral, long raft) {
+        if (!replica.protocol().lacking(ephemeral).reached().isEmpty()) {
+            return false;
+        }
+        if (raft == 0 || entries.store() == null) {
+            return true;
+        }
+        boolean[] shown = new boolean[1];
+        entries.atOneMoment(seq -> shown[0] = seq >= raft);
+        return shown[0];
+    }
+}

@@ -1,0 +1,191 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.loop.Loop;
+import java.util.Arrays;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client that watches: its position, and the frames that its connection has not accepted yet. Confined to the loop of
+ * {@link WatchHub}, except for the final fields.
+ */
+public final class Watcher {
+    final WatchRequest request;
+    final WatcherConnection connection;
+    /** Until when it waits for this node to receive the writes that its token names, by the loop's clock. */
+    final long replicationDeadline;
+    /** Replaced by the group that all watchers with this filter and format share. */
+    WatcherGroup group;
+
+    /** Ends a long poll. */
+    Loop.Timer timer = () -> {};
+
+    /** What the watcher has received once all written data arrives; null before its first snapshot. */
+    private @Nullable WatchToken position;
+
+    /** Frames that are not written yet, and the position after them; null if there are none. */
+    private @Nullable Frames<?> frames;
+
+    private @Nullable WatchToken positionAfterFrames;
+
+    /** The index of the next frame to begin. */
+    private int nextFrame;
+
+    /** The frame that is partly written, and the number of its written bytes. */
+    private byte @Nullable [] frame;
+
+    private int written;
+
+    /** Removes the waiting message and frame from the heap budget; null if they are not counted. */
+    private @Nullable Runnable release;
+
+    /** When the first change was made that this watcher has not received, by the hub's clock; empty if there is none. */
+    private OptionalLong changedAt = OptionalLong.empty();
+
+    private boolean joining = true;
+    private boolean missedRound;
+    private volatile boolean gone;
+
+    Watcher(WatchRequest request, WatcherConnection connection, long replicationDeadline) {
+        this.request = request;
+        this.connection = connection;
+        this.replicationDeadline = replicationDeadline;
+        this.group = new WatcherGroup(request.filter(), request.isPoll() ? WatchFormat.DOCUMENT : WatchFormat.EVENTS);
+        this.position = request.since();
+    }
+
+    @Nullable
+    WatchToken position() {
+        return position;
+    }
+
+    /** Sets the position without a message; null requests a full snapshot. */
+    void moveTo(@Nullable WatchToken token) {
+        position = token;
+    }
+
+    boolean isCurrent() {
+        return frames == null && !missedRound && !joining && !gone;
+    }
+
+    boolean isWriting() {
+        return frames != null;
+    }
+
+    boolean isWithinFrame() {
+        return frame != null;
+    }
+
+    boolean hasMissedRound() {
+        return missedRound;
+    }
+
+    /** Thread-safe. */
+    boolean isGone() {
+        return gone;
+    }
+
+    /** The next round computes what it missed. */
+    void join() {
+        joining = true;
+        missedRound = false;
+    }
+
+    void joined() {
+        joining = false;
+    }
+
+    void missRound() {
+        missedRound = !joining;
+    }
+
+    /** Notes that a message or a later catch-up must send a change. */
+    void owe(long changed) {
+        changedAt = changedAt.isPresent() ? changedAt : OptionalLong.of(changed);
+    }
+
+    /** Returns when the first change was made that the watcher has now received, and forgets it. */
+    OptionalLong delivered() {
+        OptionalLong delivered = changedAt;
+        changedAt = OptionalLong.empty();
+        return delivered;
+    }
+
+    void leave() {
+        gone = true;
+        frames = null;
+        frame = null;
+        release();
+        timer.cancel();
+    }
+
+    void send(Frames<?> message, WatchToken next) {
+        frames = message;
+        positionAfterFrames = next;
+        nextFrame = 0;
+    }
+
+    enum Progress {
+        DONE,
+        /** The connection accepts no more data. */
+        BLOCKED,
+        /** The heap budget has no room for the next frame. */
+        NO_ROOM
+    }
+
+    /** Writes frames until none is left, or until it must wait. */
+    Progress write() {
+        while (frames != null && (frame != null || frames.has(nextFrame))) {
+            if (!connection.canWrite()) {
+                pause(frames);
+                return Progress.BLOCKED;
+            }
+            if (frame == null) {
+                byte[] next = frames.frame(nextFrame);
+                if (!connection.hasRoomFor(next)) {
+                    pause(frames);
+                    return Progress.NO_ROOM;
+                }
+                frame = next;
+                written = 0;
+                nextFrame++;
+            }
+            writePiece(frame);
+        }
+        if (frames != null) {
+            frames = null;
+            position = positionAfterFrames;
+        }
+        return Progress.DONE;
+    }
+
+    private void writePiece(byte[] whole) {
+        release();
+        int length = Math.min(connection.pieceBytes(), whole.length - written);
+        connection.write(length == whole.length ? whole : Arrays.copyOfRange(whole, written, written + length));
+        written += length;
+        frame = written == whole.length ? null : whole;
+    }
+
+    private void pause(Frames<?> message) {
+        if (nextFrame == 0 && position != null && !request.isPoll()) {
+            // Drop the message: once it can write, the watcher catches up from its position.
+            frames = null;
+            missedRound = true;
+        } else if (release == null) {
+            Runnable pieces = connection.keep(message, message.heapBytes());
+            Runnable begun = frame == null ? () -> {} : connection.keep(frame, frame.length);
+            release = () -> {
+                pieces.run();
+                begun.run();
+            };
+        }
+    }
+
+    private void release() {
+        if (release != null) {
+            release.run();
+            release = null;
+        }
+    }
+}

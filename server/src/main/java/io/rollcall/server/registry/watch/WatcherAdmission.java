@@ -1,0 +1,57 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.measurement.LimitHits;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Limits the number of watchers, in total and for each address. Thread-safe. */
+final class WatcherAdmission {
+    private final WatchLimits limits;
+    private final LimitHits limitHits;
+    private final AtomicInteger admitted = new AtomicInteger();
+    private final ConcurrentHashMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    WatcherAdmission(WatchLimits limits, LimitHits limitHits) {
+        this.limits = limits;
+        this.limitHits = limitHits;
+    }
+
+    /** Reserves a place, or returns why the watcher is refused. */
+    Optional<String> admit(InetAddress address) {
+        if (closed) {
+            return Optional.of("this node is stopping; watch another");
+        }
+        if (admitted.incrementAndGet() > limits.watchers()) {
+            admitted.decrementAndGet();
+            limitHits.count(Keys.LIMIT_WATCHERS);
+            return Optional.of("this node has " + limits.watchers() + " watchers; watch another");
+        }
+        if (byAddress.merge(address, 1, Integer::sum) > limits.perAddress()) {
+            release(address);
+            limitHits.count(Keys.LIMIT_WATCHERS_PER_ADDRESS);
+            return Optional.of("this node has " + limits.perAddress() + " watchers of your address; watch another");
+        }
+        return Optional.empty();
+    }
+
+    void release(InetAddress address) {
+        byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
+        admitted.decrementAndGet();
+    }
+
+    int count() {
+        return admitted.get();
+    }
+
+    void close() {
+        closed = true;
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,83 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.LiveInstance;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watchers with the same filter and format, which receive the same messages. Confined to the hub's loop, except for the
+ * final fields.
+ */
+final class WatcherGroup {
+    /** How long a snapshot is shared with further watchers. The changes since its start follow it. */
+    private static final Duration SNAPSHOT_SHARED_FOR = Duration.ofSeconds(1);
+
+    final WatchFilter filter;
+    final WatchFormat format;
+
+    /** Key of the group. Clients choose the filters, and a hash map stays fast for strings whose hash codes collide. */
+    final String name;
+
+    final int fingerprint;
+
+    final Set<Watcher> watchers = new LinkedHashSet<>();
+    private @Nullable Snapshot snapshot;
+
+    record Snapshot(Round of, long startedAt, Frames<List<LiveInstance>> frames) {}
+
+    WatcherGroup(WatchFilter filter, WatchFormat format) {
+        this.filter = filter;
+        this.format = format;
+        String text = filter.text();
+        this.name = format + text;
+        this.fingerprint = text.hashCode();
+    }
+
+    WatchToken token(Round round) {
+        return new WatchToken(fingerprint, round.minute(), round.position(), round.raft(), round.raft());
+    }
+
+    /** What changed between two rounds; empty if nothing did for this filter. */
+    Optional<Frames<?>> changes(Round before, Round now, WatchJson json) {
+        List<WatchFilter.Change> changes = filter.changes(now.keys(), before.view(), now.view());
+        return changes.isEmpty() ? Optional.empty() : Optional.of(frames(changes, token(before), now, json));
+    }
+
+    /** The current state of {@code keys}, for a watcher that resumes with a token. */
+    Frames<WatchFilter.Change> missed(Set<InstanceKey> keys, WatchToken since, Round now, WatchJson json) {
+        return frames(filter.changes(keys, null, now.view()), since, now, json);
+    }
+
+    private Frames<WatchFilter.Change> frames(
+            List<WatchFilter.Change> changes, WatchToken since, Round now, WatchJson json) {
+        WatchToken token = token(now);
+        return new Frames<>(
+                changes, json::add, format.changes(since.onTheWayTo(token).text(), token.text()));
+    }
+
+    /** Returns the latest snapshot if it may still be shared, otherwise one of {@code now}. */
+    Snapshot snapshot(Round now, long nanos, WatchJson json) {
+        dropOldSnapshot(nanos);
+        Snapshot shared = snapshot;
+        if (shared == null) {
+            Frames<List<LiveInstance>> frames = new Frames<>(
+                    now.view().parts(filter::wantsApplication),
+                    (instances, to) -> json.add(filter, instances, to),
+                    format.snapshot(token(now).text()));
+            shared = new Snapshot(now, nanos, frames);
+            snapshot = shared;
+        }
+        return shared;
+    }
+
+    void dropOldSnapshot(long nanos) {
+        if (snapshot != null && nanos - snapshot.startedAt() > SNAPSHOT_SHARED_FOR.toNanos()) {
+            snapshot = null;
+        }
+    }
+}

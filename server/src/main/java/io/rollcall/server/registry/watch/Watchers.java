@@ -1,0 +1,97 @@
+package io.rollcall.server.registry.watch;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The watchers of this node, by filter and format, and by slot for {@link KeepAlive}. Confined to the hub's loop. */
+final class Watchers {
+    private static final Logger log = LoggerFactory.getLogger(Watchers.class);
+
+    private final WatcherAdmission admission;
+    private final Map<String, WatcherGroup> groups = new LinkedHashMap<>();
+    private final List<Set<Watcher>> slots = new ArrayList<>();
+    private final AtomicInteger polls = new AtomicInteger();
+    private int added;
+
+    Watchers(WatcherAdmission admission) {
+        this.admission = admission;
+        for (int slot = 0; slot < KeepAlive.SLOTS; slot++) {
+            slots.add(new LinkedHashSet<>());
+        }
+    }
+
+    void add(Watcher watcher) {
+        watcher.group = groups.computeIfAbsent(watcher.group.name, unused -> watcher.group);
+        watcher.group.watchers.add(watcher);
+        slots.get(added++ % KeepAlive.SLOTS).add(watcher);
+        if (watcher.request.isPoll()) {
+            polls.incrementAndGet();
+        }
+    }
+
+    /** Idempotent. */
+    void remove(Watcher watcher) {
+        if (watcher.isGone()) {
+            return;
+        }
+        watcher.leave();
+        slots.forEach(slot -> slot.remove(watcher));
+        if (watcher.group.watchers.remove(watcher)) {
+            if (watcher.group.watchers.isEmpty()) {
+                groups.remove(watcher.group.name);
+            }
+            if (watcher.request.isPoll()) {
+                polls.decrementAndGet();
+            }
+        }
+        admission.release(watcher.request.address());
+    }
+
+    void disconnect(Watcher watcher) {
+        watcher.connection.abort();
+        remove(watcher);
+    }
+
+    /**
+     * Runs a task that sends to watchers. After a failure it is unknown what they received, so they are disconnected.
+     * They reconnect with their tokens.
+     */
+    void runOrDisconnect(Collection<Watcher> receivers, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error failure) {
+            log.error(
+                    "disconnected {} watchers, which resume by themselves, on a fault of this server; please report it",
+                    receivers.size(),
+                    failure);
+            List.copyOf(receivers).forEach(this::disconnect);
+        }
+    }
+
+    /** The number of long polls. Thread-safe. */
+    int polls() {
+        return polls.get();
+    }
+
+    List<WatcherGroup> groups() {
+        return List.copyOf(groups.values());
+    }
+
+    List<Watcher> inSlot(int slot) {
+        return List.copyOf(slots.get(slot));
+    }
+
+    Set<Watcher> all() {
+        Set<Watcher> all = new LinkedHashSet<>();
+        slots.forEach(all::addAll);
+        return all;
+    }
+}

@@ -1,5 +1,0 @@
-/** Creates the files of secured nodes: certificates, secrets and configuration. */
-@NullMarked
-package io.rollcall.server.setup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package io.rollcall.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rollcall.server.CommandRun;
+import io.rollcall.testkit.TestProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CompletionCommandTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    @TempDir
+    static Path folder = Path.of(".");
+
+    private static String script(String shell) {
+        CommandRun run = CommandRun.of("completion", shell);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    @BeforeAll
+    static void writeScript() throws IOException {
+        Files.writeString(folder.resolve("bash"), script("bash"));
+    }
+
+    /** Runs a real bash, which completes the last argument. That may be empty. */
+    private static List<String> complete(String line) {
+        String typed =
+                """
+                source "$0"; complete -p rollcall > /dev/null || exit 1
+                IFS=' ' read -ra COMP_WORDS <<< "$1"
+                case "$1" in *' ') COMP_WORDS+=('') ;; esac
+                COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+                _rollcall rollcall "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD-1]}"
+                printf '%s\\n' "${COMPREPLY[@]}"
+                """;
+        return TestProcess.run(
+                        PATIENCE,
+                        List.of("bash", "-c", typed, folder.resolve("bash").toString(), line))
+                .lines()
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "rollcall do|doctor",
+                "rollcall dere|deregister",
+                "rollcall list --j|--json",
+                "rollcall raft st|status",
+                "rollcall access add --pa|--password",
+                "rollcall serve --port 1 --cluster-s|--cluster-secret-file",
+                "rollcall completion f|fish",
+                "rollcall --data|--data-dir",
+            })
+    void bash_completes_the_only_word_that_fits(String line, String word) {
+        assertThat(complete(line)).containsExactly(word);
+    }
+
+    @Test
+    void bash_offers_commands_first_and_options_where_there_are_none() {
+        assertThat(complete("rollcall ")).contains("serve", "ls", "help").doesNotContain("--port", "demo-node");
+        assertThat(complete("rollcall ls ")).contains("--at", "--json").doesNotContain("serve");
+    }
+
+    @Test
+    void bash_completes_file_names_behind_options_with_a_value_and_in_another_program() {
+        assertThat(complete("rollcall serve --config ")).isEmpty();
+        assertThat(complete("rollcall register shop -- ser")).isEmpty();
+    }
+
+    @Test
+    void every_command_and_option_is_in_each_script() {
+        new Commands(Map.of()).commandLine().getSubcommands().forEach((name, command) -> {
+            if (!command.getCommandSpec().usageMessage().hidden()) {
+                assertThat(script("zsh")).contains("'/" + name + "')");
+                command.getCommandSpec().options().forEach(option -> assertThat(script("fish"))
+                        .contains("__fish_seen_subcommand_from " + name)
+                        .contains(" -l " + option.longestName().substring(2) + " "));
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"zsh", "fish"})
+    void a_shell_that_is_installed_accepts_the_syntax(String shell) throws IOException {
+        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                .anyMatch(bin -> Files.isExecutable(Path.of(bin, shell))));
+        Path file = Files.writeString(folder.resolve(shell), script(shell));
+
+        assertThat(TestProcess.run(PATIENCE, List.of(shell, "-n", file.toString())))
+                .isEmpty();
+    }
+
+    @Test
+    void another_shell_is_refused() {
+        CommandRun run = CommandRun.of("completion", "cmd");
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err())
+                .isEqualToIgnoringNewLines("rollcall: 'cmd' is no shell that can be completed; use bash, zsh or fish");
+    }
+}

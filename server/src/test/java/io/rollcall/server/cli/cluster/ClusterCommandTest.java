@@ -1,0 +1,85 @@
+package io.rollcall.server.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.interop.RollcallProcess;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.Ports;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterCommandTest {
+    @TempDir
+    Path folder = Path.of(".");
+
+    private RunningNode start(String name, int port, int peer) {
+        return new RunningNode(
+                "name=" + name,
+                "port=" + port,
+                "peers=http://127.0.0.1:" + peer,
+                "sync.timeout=100ms",
+                "cluster-secret-file=" + RollcallProcess.secretFile(folder));
+    }
+
+    private static String cluster(RunningNode node) {
+        CommandRun run = CommandRun.of("cluster", "--at", node.url());
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static void assertOnlyTheHomeKnowsTheRenewals(RunningNode home, RunningNode other) {
+        home.register(Instances.registered(Instances.up("SHOP", "s-1")));
+        Eventually.until("the other node lists it", () -> other.instance("SHOP", "s-1") != null);
+
+        assertThat(instance("get", home)).contains("lease       renewed ");
+        assertThat(instance("get", other)).containsPattern("lease       kept by node a, which listed it [0-9]+s ago\n");
+        assertThat(instance("why", other))
+                .containsPattern("ago[.] Node a keeps its lease, and listed it [0-9]+s ago[.]\n");
+        assertThat(CommandRun.of("ls", "SHOP", "--at", other.url()).out()).endsWith("at node a\n");
+        assertThat(instance("cancel", other)).contains("If its client runs, it will come back within 30s");
+    }
+
+    private static String instance(String command, RunningNode node) {
+        return CommandRun.of(command, "SHOP", "s-1", "--at", node.url()).out();
+    }
+
+    @Test
+    void a_single_node_has_no_problem() {
+        try (RunningNode node = new RunningNode("name=a")) {
+            assertThat(cluster(node).lines())
+                    .containsExactly(
+                            "One node: the key peers names no other.",
+                            "",
+                            "NODE  INSTANCES  LAST HEARD OF  STATE",
+                            "a     0          now            the node that answers",
+                            "",
+                            "No problem is known.");
+            assertThat(CommandRun.of("cluster", "--json", "--at", node.url()).out())
+                    .startsWith("{")
+                    .contains("\"node\" : \"a\"");
+        }
+    }
+
+    @Test
+    void nodes_are_listed_with_their_links_and_a_missing_one_with_the_setting_to_look_at() {
+        int port = Ports.free();
+        try (RunningNode b = start("b", 0, port)) {
+            Eventually.asserted(() -> assertThat(cluster(b))
+                    .contains(
+                            "- http://127.0.0.1:" + port + " does not answer node b: cannot connect",
+                            "Look at the key peers of node b")
+                    .containsPattern("(?m)^http://127.0.0.1:" + port + " +[?] +down$"));
+            try (RunningNode a = start("a", port, b.port())) {
+                Eventually.asserted(() -> assertThat(cluster(a))
+                        .containsPattern("(?m)^b +0 +[0-9]s ago +up to date$")
+                        .containsPattern("(?m)^http://127.0.0.1:" + b.port() + " +b +up$")
+                        .contains("No problem is known."));
+                assertOnlyTheHomeKnowsTheRenewals(a, b);
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.rollcall.server.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.CommandProcess;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecoverCommandTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private void assertRefused(String message, String... options) {
+        CommandRun run = CommandRun.of(
+                Stream.concat(Stream.of("raft", "recover"), Stream.of(options)).toArray(String[]::new));
+
+        assertThat(run.err()).startsWith("rollcall: ").hasLineCount(1).contains(message);
+        assertThat(run.code()).isEqualTo(2);
+    }
+
+    @Test
+    void a_group_is_recovered_only_if_its_node_is_stopped_and_the_operator_confirms() throws IOException {
+        Path data = folder.resolve("a");
+        try (RunningNode node = new RunningNode("name=a", "data-dir=" + folder, "start.warm-up=0s")) {
+            node.putJson(
+                            "/api/v1/instances/DB/db-1?ephemeral=false",
+                            InstanceBody.up("DB", "db-1").json())
+                    .expect(200);
+            assertRefused("a running node uses the data directory " + data, data.toString(), "--yes");
+        }
+        assertRefused("is not the directory of a node with persistent entries", folder.toString());
+        assertRefused("--cluster has to differ", data.toString(), "--yes", "--cluster", "rollcall");
+
+        try (TestProcess recovery = CommandProcess.start("raft", "recover", data.toString())) {
+            recovery.awaitLine(Pattern.compile("a +1 +20.*entry \\d+ of term \\d+"), PATIENCE);
+            recovery.awaitLine(Pattern.compile("the only member of a new group, rollcall-20"), PATIENCE);
+            recovery.say("no");
+
+            assertThat(recovery.awaitEnd(PATIENCE)).isEqualTo(1);
+            assertThat(recovery.output()).contains("nothing was changed");
+        }
+        assertThat(Files.readString(data.resolve("raft-member"))).contains("cluster rollcall\n");
+    }
+}

@@ -1,0 +1,147 @@
+package io.rollcall.server.cli.doctor;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.tomakehurst.wiremock.WireMockServer;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.interop.RollcallProcess;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DoctorCommandTest {
+    @TempDir
+    Path folder = Path.of(".");
+
+    private static CommandRun doctor(String... arguments) {
+        List<String> all = new ArrayList<>(List.of("doctor"));
+        all.addAll(List.of(arguments));
+        return CommandRun.of(all.toArray(String[]::new));
+    }
+
+    private static CommandRun atNodes(String urls) {
+        return doctor("--port", "0", "--at", urls);
+    }
+
+    @Test
+    void a_good_configuration_has_only_short_lines_and_exit_code_0() {
+        CommandRun run = doctor("--port", "0");
+
+        assertThat(run.code()).as(run.out()).isZero();
+        assertThat(run.out().lines()).allMatch(line -> line.matches("ok      .{1,72}"));
+        assertThat(run.err()).isEmpty();
+    }
+
+    @Test
+    void a_problem_has_a_line_with_its_cause_and_one_to_change() throws IOException {
+        Path file = Files.writeString(folder.resolve("rollcall.yaml"), "port: 0\ntls.required: false\n");
+
+        CommandRun run = doctor("--config", file.toString());
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out())
+                .contains(
+                        "problem tls.required has no effect, because there is no tls.key-file.",
+                        "        remove: tls.required: false   (file " + file + ")");
+    }
+
+    @Test
+    void a_configuration_with_which_no_node_starts_is_a_problem_and_a_wrong_option_is_not() {
+        CommandRun run = doctor("--peers", "http://b", "--json");
+
+        assertThat(run.code()).isEqualTo(1);
+        JsonNode found = json(run);
+        assertThat(found.path("problems").asInt()).isEqualTo(1);
+        assertThat(found.at("/findings/0/result").asText()).isEqualTo("problem");
+        assertThat(found.at("/findings/0/what").asText()).contains("peers", "'http://b' has no host and port");
+        assertThat(found.at("/findings/0/change").asText()).startsWith("use http://host:port");
+        assertThat(doctor("--prot", "1").code()).isEqualTo(2);
+    }
+
+    private static JsonNode json(CommandRun run) {
+        try {
+            return new ObjectMapper().readTree(run.out());
+        } catch (IOException broken) {
+            throw new AssertionError(run.out(), broken);
+        }
+    }
+
+    @Test
+    void a_node_that_another_one_does_not_know_is_found() throws IOException {
+        Path secret = RollcallProcess.secretFile(folder);
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+        int portOfA = Ports.free();
+        try (RunningNode c = new RunningNode("name=c", "cluster-secret-file=" + secret);
+                RunningNode a = new RunningNode(
+                        "name=a",
+                        "port=" + portOfA,
+                        "peers=http://127.0.0.1:" + portOfA + "," + c.url(),
+                        "cluster-secret-file=" + secret)) {
+            Eventually.asserted(() -> {
+                CommandRun run = atNodes(a.url() + "," + c.url());
+                assertThat(run.code()).isEqualTo(1);
+                assertThat(run.out())
+                        .contains(
+                                "problem The key peers of node c does not lead to node a.",
+                                "        peers: " + a.url() + "   (node c)",
+                                "ok      The clocks of 2 nodes differ by ");
+            });
+        }
+    }
+
+    @Test
+    void two_nodes_with_one_name_are_found() {
+        try (RunningNode one = new RunningNode("name=a");
+                RunningNode other = new RunningNode("name=a")) {
+            assertThat(atNodes(one.url() + "," + other.url()).out())
+                    .contains("are both called a, so the older one takes no writes.", "name: a-2   (at one of them)");
+        }
+    }
+
+    @Test
+    void clocks_that_differ_by_more_than_the_configuration_allows_are_found() {
+        WireMockServer late = new WireMockServer(0);
+        late.start();
+        try (RunningNode node = new RunningNode()) {
+            late.stubFor(get(anyUrl())
+                    .willReturn(okJson("{\"ready\":true,\"node\":\"late\",\"state\":\"NONE\"}")
+                            .withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
+            assertThat(atNodes(node.url() + "," + late.baseUrl()).out())
+                    .containsPattern("problem The clock of " + node.url() + "/? is \\d+ s ahead of that of "
+                            + late.baseUrl() + "/?, and clock.max-skew allows 300 s.")
+                    .contains("timedatectl set-ntp true");
+        } finally {
+            late.stop();
+        }
+    }
+
+    @Test
+    void a_node_that_does_not_answer_is_a_problem_and_one_that_refuses_cannot_be_looked_at() {
+        String closed = "http://127.0.0.1:" + Ports.free();
+        CommandRun unanswered = atNodes(closed);
+        assertThat(unanswered.code()).isEqualTo(1);
+        assertThat(unanswered.out()).contains("problem cannot connect to " + closed);
+
+        try (RunningNode node = new RunningNode(
+                "access.file=" + new AccessList(folder).add("ops", "operate").path())) {
+            CommandRun refused = atNodes(node.url());
+            assertThat(refused.code()).isEqualTo(2);
+            assertThat(refused.out()).isEmpty();
+            assertThat(refused.err()).hasLineCount(1).contains("--credentials-file");
+        }
+    }
+}

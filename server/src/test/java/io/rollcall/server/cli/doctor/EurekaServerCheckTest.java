@@ -1,0 +1,69 @@
+package io.rollcall.server.cli.doctor;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
+import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
+import static io.rollcall.server.cli.doctor.FindingsOf.config;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.WireMockServer;
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Ports;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class EurekaServerCheckTest {
+    private static EurekaServerCheck check(String url) {
+        return new EurekaServerCheck(
+                config("eureka-peers=" + url),
+                List.of(new PeerAddress(url)),
+                new RegistryHttp(Duration.ofSeconds(30), Optional.empty()));
+    }
+
+    @Test
+    void a_node_in_place_of_a_eureka_server_is_found_also_if_it_is_secured(@TempDir Path folder) {
+        try (RunningNode open = new RunningNode();
+                RunningNode secured = new RunningNode("access.file="
+                        + new AccessList(folder).add("ops", "operate").path())) {
+            for (RunningNode node : new RunningNode[] {open, secured}) {
+                assertProblem(
+                        check(node.serviceUrl()),
+                        "eureka-peers names a Rollcall node: " + node.serviceUrl(),
+                        "peers: " + node.url() + "   (and remove it from eureka-peers)");
+            }
+        }
+    }
+
+    @Test
+    void a_eureka_server_is_no_problem() {
+        WireMockServer eureka = new WireMockServer(0);
+        eureka.start();
+        try {
+            eureka.stubFor(get(anyUrl()).willReturn(notFound()));
+            String url = eureka.baseUrl() + "/eureka/";
+            assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
+        } finally {
+            eureka.stop();
+        }
+    }
+
+    @Test
+    void a_server_that_does_not_answer_is_found() {
+        String url = "http://127.0.0.1:" + Ports.free() + "/eureka/";
+        assertProblem(check(url), "cannot connect to " + url, "--eureka-peers " + url);
+    }
+
+    @Test
+    void a_url_without_a_port_is_corrected() {
+        assertThat(check("http://eureka/eureka/").correction("http://eureka/eureka/"))
+                .isEqualTo("--eureka-peers http://eureka:8761/eureka/");
+    }
+}

@@ -1,0 +1,88 @@
+package io.rollcall.server.cli.instances;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Instances;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GetCommandTest {
+    @Test
+    void an_instance_is_shown_without_control_characters() {
+        try (RunningNode node = new RunningNode()) {
+            node.register(Instances.registered(
+                    Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb"))));
+
+            CommandRun shown = CommandRun.of("get", "shop", "Bob's \"1\"", "--at", node.url());
+
+            assertThat(shown.out().lines().map(line -> line.replaceAll("[0-9]+s", "Ns")))
+                    .containsExactly(
+                            "SHOP Bob's \"1\"",
+                            "  status      up",
+                            "  address     Bob's \"1\".example, 10.0.0.1, port 8080",
+                            "  registered  Ns ago",
+                            "  lease       renewed Ns ago, ends in Ns",
+                            "  metadata    note=?[2Ja?b");
+            assertThat(shown.code()).isZero();
+        }
+    }
+
+    @Test
+    void an_override_is_told_apart_from_what_the_instance_says() throws IOException {
+        try (RunningNode node = new RunningNode()) {
+            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
+                    .expect(204);
+
+            CommandRun shown = CommandRun.of("get", "SHOP", "s-1", "--at", node.url());
+            CommandRun json = CommandRun.of("get", "SHOP", "s-1", "--at", node.url(), "--json");
+
+            assertThat(shown.out())
+                    .contains("  status      out of service: an operator set out of service, the instance says up");
+            assertThat(new ObjectMapper().readTree(json.out()).path("stated").asText())
+                    .isEqualTo("UP");
+        }
+    }
+
+    @Test
+    void json_escapes_the_controls_that_its_syntax_permits() throws Exception {
+        try (RunningNode node = new RunningNode()) {
+            String sent = "\u009b31m\u007f\u202e";
+            node.register(Instances.registered(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent))));
+
+            String printed = CommandRun.of("get", "SHOP", "s-1", "--at", node.url(), "--json")
+                    .out();
+
+            assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
+            assertThat(new ObjectMapper().readTree(printed).findValue("a").asText())
+                    .isEqualTo(sent);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SHOP|s-11|1|SHOP has no instance s-11; did you mean s-1?",
+                "SHOP|other|1|SHOP has no instance other; rollcall ls SHOP lists those that it has",
+                "SHOPP|s-1|1|no instance of SHOPP is registered; did you mean SHOP?",
+                "SHOP|..|2|no instance can have this name: instanceId '..' is a step in a path, not a name",
+                "SHOP|' '|2|no instance can have this name: Missing instanceId"
+            })
+    void an_unknown_or_impossible_name_is_explained(String app, String id, int code, String message) {
+        try (RunningNode node = new RunningNode()) {
+            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+
+            CommandRun run = CommandRun.of("get", app, id, "--at", node.url());
+
+            assertThat(run.err().lines()).containsExactly("rollcall: " + message);
+            assertThat(run.code()).isEqualTo(code);
+        }
+    }
+}

@@ -1,0 +1,249 @@
+package io.rollcall.server.cli.migration;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static io.rollcall.server.cli.migration.Listings.shown;
+import static io.rollcall.server.cli.migration.Listings.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.JsonText;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Output and exit codes of {@code rollcall diff}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DiffCommandTest {
+    private final RunningNode ours = new RunningNode();
+    private final ListingServer theirs = new ListingServer();
+
+    /** Events of a watch, one for each second. */
+    private final Queue<Runnable> seconds = new ArrayDeque<>();
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private long nanos;
+
+    @BeforeAll
+    void start() {
+        ours.register(up("ORDERS", "o-1"));
+    }
+
+    @AfterAll
+    void stop() {
+        theirs.close();
+        ours.close();
+    }
+
+    @BeforeEach
+    void reset() {
+        nanos = 0;
+        seconds.clear();
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        theirs.lists(up("ORDERS", "o-1"));
+    }
+
+    private void theirsIsBusy() {
+        theirs.answers("/eureka/apps", aResponse().withStatus(503));
+    }
+
+    private CommandRun diff(String... options) {
+        return CommandRun.of(Stream.concat(Stream.of("diff", ours.url(), theirs.url()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private int watch(Duration length, Duration timeout) {
+        Console around = new Console(
+                new PrintWriter(out, true), new PrintWriter(err, true), () -> Instant.EPOCH, () -> nanos, pause -> {
+                    nanos += pause.toNanos();
+                    Runnable next = seconds.poll();
+                    if (next != null) {
+                        next.run();
+                    }
+                });
+        RegistryDiff command =
+                new RegistryDiff(new RegistryHttp(Duration.ofSeconds(5), Optional.empty()), around, false);
+        return command.watch(
+                RegistryAddress.parse("FIRST", ours.url()),
+                RegistryAddress.parse("SECOND", theirs.url()),
+                length,
+                timeout);
+    }
+
+    @Test
+    void equal_registries_of_both_kinds_give_exit_code_0() {
+        CommandRun run = diff();
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.out())
+                .hasLineCount(3)
+                .contains("first:  " + ours.url() + "/eureka/ has 1 instance of 1 application")
+                .contains("second: " + theirs.url() + " has 1 instance of 1 application")
+                .contains("No difference.");
+        assertThat(run.err()).isEmpty();
+    }
+
+    @Test
+    void each_difference_is_printed_on_a_line_and_the_exit_code_is_1() {
+        theirs.lists(Listings.json(
+                shown(up("ORDERS", "o-1").instance().withMetadata(Map.of("colour", "blue"))), up("STOCK", "s-1")));
+
+        CommandRun run = diff();
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out().lines().skip(2))
+                .containsExactly(
+                        "ORDERS/o-1: metadata.colour: none at the first, blue at the second",
+                        "STOCK/s-1: only at the second (UP)",
+                        "2 differences in 2 instances: 0 only at the first, 1 only at the second.");
+    }
+
+    @Test
+    void json_is_valid_in_a_terminal_that_supports_only_ascii() {
+        theirs.lists(Listings.json(up("ORDERS", "o-1"), up("ORDERS", "für-alle")));
+
+        CommandRun run = diff("--json");
+
+        assertThat(run.out()).matches("\\p{ASCII}+");
+        assertThat(JsonText.read(run.out()).at("/differences/0/id").textValue()).isEqualTo("für-alle");
+    }
+
+    @Test
+    void json_contains_all_differences() {
+        theirs.lists(up("STOCK", "s-1"));
+
+        CommandRun run = diff("--json");
+
+        JsonNode json = JsonText.read(run.out());
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out()).hasLineCount(1);
+        assertThat(json.at("/equal").booleanValue()).isFalse();
+        assertThat(json.at("/second/url").textValue()).isEqualTo(theirs.url());
+        assertThat(json.at("/differences/1").toString())
+                .isEqualTo(
+                        "{\"app\":\"STOCK\",\"id\":\"s-1\",\"field\":\"instance\",\"first\":null,\"second\":\"UP\"}");
+    }
+
+    @Test
+    void the_text_form_is_limited_and_has_no_control_characters() {
+        theirs.lists(Listings.json(IntStream.range(0, 1_200)
+                        .mapToObj(i -> up("STOCK", "s-" + i))
+                        .toArray(io.rollcall.client.model.RegisteredInstance[]::new))
+                .replace("s-7\"", "s-7\\u001b[31m\""));
+
+        CommandRun run = diff();
+
+        assertThat(run.out())
+                .contains("... and 201 differences more; --json lists all")
+                .contains("s-7?[31m");
+        assertThat(run.out().lines()).hasSize(1_004);
+    }
+
+    @Test
+    void an_unreadable_registry_gives_exit_code_2_and_one_line() {
+        theirsIsBusy();
+
+        CommandRun run = diff();
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err())
+                .startsWith("rollcall: " + theirs.url() + " cannot answer now")
+                .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "diff http://127.0.0.1:1|SECOND",
+                "diff http://127.0.0.1:1 my_host:8761|the URL of SECOND",
+                "diff http://127.0.0.1:1 http://127.0.0.1:1 --for 5s|--for goes with --watch only",
+                "diff http://127.0.0.1:1 http://127.0.0.1:1 --watch --for long|for: 'long' (from flag --for) is not allowed",
+                "diff http://127.0.0.1:1 http://127.0.0.1:1 --port 1|--port"
+            })
+    void an_invalid_argument_gives_exit_code_2_and_one_line(String arguments, String words) {
+        CommandRun run = CommandRun.of(arguments.split(" ", -1));
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).startsWith("rollcall: ").hasLineCount(1).contains(words);
+    }
+
+    @Test
+    void a_watch_ends_with_0_once_both_were_equal_for_the_given_time() {
+        String different = Listings.json(up("ORDERS", "o-1"), up("STOCK", "s-1"));
+        String equal = Listings.json(up("ORDERS", "o-1"));
+        theirs.lists(different);
+        seconds.addAll(List.of(
+                () -> {},
+                () -> theirs.lists(equal),
+                () -> theirs.lists(different),
+                () -> theirs.lists(equal),
+                () -> {},
+                () -> {}));
+
+        int code = watch(Duration.ofSeconds(3), Duration.ofMinutes(5));
+
+        assertThat(code).isZero();
+        assertThat(nanos).isEqualTo(Duration.ofSeconds(7).toNanos());
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "after 0 s: 1 difference in 1 instance: 0 only at the first, 1 only at the second.",
+                        "after 2 s: No difference.",
+                        "after 3 s: 1 difference in 1 instance: 0 only at the first, 1 only at the second.",
+                        "after 4 s: No difference.");
+        assertThat(out.toString()).hasLineCount(3).endsWith("No difference." + System.lineSeparator());
+    }
+
+    @Test
+    void a_watch_continues_while_a_registry_restarts() {
+        seconds.addAll(List.of(this::theirsIsBusy, () -> theirs.lists(up("ORDERS", "o-1")), () -> {}));
+
+        assertThat(watch(Duration.ofSeconds(2), Duration.ofMinutes(5))).isZero();
+        assertThat(nanos).isEqualTo(Duration.ofSeconds(4).toNanos());
+        assertThat(err.toString()).contains("after 1 s: " + theirs.url() + " cannot answer now (503)");
+    }
+
+    @Test
+    void a_watch_that_times_out_lists_the_differences_and_ends_with_1() {
+        theirs.lists(up("STOCK", "s-1"));
+
+        assertThat(watch(Duration.ofSeconds(2), Duration.ofSeconds(5))).isEqualTo(1);
+        assertThat(nanos).isEqualTo(Duration.ofSeconds(5).toNanos());
+        assertThat(out.toString()).contains("STOCK/s-1: only at the second (UP)");
+        assertThat(err.toString()).contains("given up after 5 s: still different");
+    }
+
+    @Test
+    void a_watch_that_times_out_without_one_registry_ends_with_2() {
+        theirsIsBusy();
+
+        assertThat(watch(Duration.ofSeconds(2), Duration.ofSeconds(5))).isEqualTo(2);
+        assertThat(err.toString()).contains("given up after 5 s: " + theirs.url() + " cannot answer now");
+    }
+
+    @Test
+    void a_watch_with_zero_duration_ends_at_the_first_equal_comparison() {
+        assertThat(watch(Duration.ZERO, Duration.ofSeconds(5))).isZero();
+        assertThat(nanos).isZero();
+    }
+}

@@ -1,0 +1,275 @@
+package io.rollcall.server.cli.migration;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static io.rollcall.server.cli.migration.Listings.shown;
+import static io.rollcall.server.cli.migration.Listings.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.stubbing.Scenario;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.RunningNode;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Which instances {@code rollcall import} copies, and what it prints. */
+class ImportCommandTest {
+    private final long now = InstantSource.system().millis();
+
+    @AutoClose
+    private final ListingServer old = new ListingServer();
+
+    @AutoClose
+    private final RunningNode node = new RunningNode();
+
+    private CommandRun bring(String... options) {
+        return CommandRun.of(
+                Stream.concat(Stream.of("import", "--from", old.url(), "--to", node.url()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    private Instance instance(String app, String id) {
+        return up(app, id).instance().withLastDirtyTimestamp(now - 60_000);
+    }
+
+    private Instance held(String app, String id) {
+        LiveInstance live = Objects.requireNonNull(node.instance(app, id), id);
+        return live.encoded().instance();
+    }
+
+    @Test
+    void all_instances_of_a_real_eureka_server_are_imported_without_a_difference() {
+        old.lists(Listings.recorded());
+
+        CommandRun run = bring();
+
+        assertThat(run.code()).as(run.out() + run.err()).isZero();
+        assertThat(run.out())
+                .contains("from: " + old.url() + " has 20 instances of 3 applications")
+                .contains("20 instances came over, 0 were there alike, 0 were left, 0 did not come.")
+                .contains("Each lives for one lease now, 90 s, unless its client comes");
+        CommandRun diff = CommandRun.of("diff", old.url(), node.url());
+        assertThat(diff.code()).as(diff.out()).isZero();
+    }
+
+    @Test
+    void timestamp_status_override_lease_and_content_are_imported_unchanged() {
+        Instance instance = instance("ORDERS", "o")
+                .withLease(new LeaseTerms(5, 15))
+                .withMetadata(Map.of("colour", "blue", "@odd", "é"))
+                .withStatus(InstanceStatus.OUT_OF_SERVICE);
+        old.lists(
+                shown(instance, InstanceStatus.OUT_OF_SERVICE),
+                shown(instance("ORDERS", "p").withStatus(InstanceStatus.DOWN)));
+
+        assertThat(bring().code()).isZero();
+
+        assertThat(held("ORDERS", "o")).isEqualTo(instance);
+        LiveInstance live = Objects.requireNonNull(node.instance("ORDERS", "o"));
+        assertThat(live.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(live.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(held("ORDERS", "p").status()).isEqualTo(InstanceStatus.DOWN);
+    }
+
+    @Test
+    void a_newer_instance_at_the_target_stays_and_an_older_one_is_replaced() {
+        Instance old1 = instance("ORDERS", "newer-there");
+        Instance old2 = instance("ORDERS", "older-there");
+        node.register(shown(old1.withLastDirtyTimestamp(now - 59_000).withMetadata(Map.of("from", "client"))));
+        node.register(shown(old2.withLastDirtyTimestamp(now - 61_000).withMetadata(Map.of("from", "client"))));
+        old.lists(shown(old1), shown(old2));
+
+        CommandRun run = bring();
+
+        assertThat(run.code()).isZero();
+        assertThat(run.out())
+                .contains("left: ORDERS/newer-there: a newer one is there (by 1000 ms)")
+                .contains("1 instance came over, 0 were there alike, 1 were left, 0 did not come.");
+        assertThat(held("ORDERS", "newer-there").metadata()).containsEntry("from", "client");
+        assertThat(held("ORDERS", "older-there").metadata()).isEmpty();
+    }
+
+    @Test
+    void an_instance_with_the_same_timestamp_stays_and_its_differences_are_printed() {
+        Instance same = instance("ORDERS", "same");
+        Instance other = instance("ORDERS", "other");
+        node.register(
+                shown(same), shown(other.withMetadata(Map.of("colour", "red")).withStatus(InstanceStatus.DOWN)));
+        old.lists(shown(same), shown(other));
+
+        CommandRun run = bring();
+
+        assertThat(run.code()).isZero();
+        assertThat(run.out())
+                .contains("left: ORDERS/other: one of the same lastDirtyTimestamp is there that differs in"
+                        + " [status, metadata.colour]")
+                .contains("0 instances came over, 1 were there alike, 1 were left, 0 did not come.")
+                .doesNotContain("Each lives for one lease");
+    }
+
+    @Test
+    void a_second_import_copies_nothing() {
+        old.lists(shown(instance("ORDERS", "o")), shown(instance("STOCK", "s")));
+        bring();
+
+        CommandRun again = bring();
+
+        assertThat(again.code()).isZero();
+        assertThat(again.out()).contains("0 instances came over, 2 were there alike");
+    }
+
+    @Test
+    void a_dry_run_lists_imports_and_warnings_and_changes_nothing() {
+        old.lists(
+                shown(instance("ORDERS", "o")),
+                shown(instance("ORDERS", "O").withLease(new LeaseTerms(2, 5))),
+                shown(instance("STOCK", "s").withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE));
+
+        CommandRun run = bring("--dry-run");
+
+        assertThat(run.code()).isZero();
+        assertThat(run.out())
+                .contains("  ORDERS/o  UP  o.example:8080  lease 90 s")
+                .contains("  STOCK/s  OUT_OF_SERVICE (override OUT_OF_SERVICE)  s.example:8080  lease 90 s")
+                .contains("odd: ORDERS/O: its id differs only in upper and lower case from o")
+                .contains("odd: ORDERS/O: its lease is 5 s")
+                .contains("A dry run: nothing was changed. 3 instances would come over, 0 are there alike, 0 would be"
+                        + " left, 0 cannot come.");
+        assertThat(node.node.registry().size()).isZero();
+    }
+
+    @Test
+    void a_dry_run_without_a_target_reads_only_the_source() {
+        old.lists(shown(instance("ORDERS", "o")));
+
+        CommandRun run = CommandRun.of("import", "--from", old.url(), "--dry-run");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
+    }
+
+    @Test
+    void refused_instances_are_listed_and_give_exit_code_1_while_all_others_are_imported() {
+        String huge = "x".repeat(600_000);
+        Instance large = instance("ORDERS", "large").withMetadata(Map.of("a", huge, "b", huge));
+        old.lists(Listings.json(
+                        shown(instance("ORDERS", "a/b")),
+                        shown(instance("ORDERS", "p70000")),
+                        shown(large),
+                        shown(instance("ORDERS", "fine")))
+                .replaceFirst("(p70000.*?)8080", "$170000"));
+
+        CommandRun dry = CommandRun.of("import", "--from", old.url(), "--dry-run");
+        CommandRun run = bring();
+
+        assertThat(dry.code()).isEqualTo(1);
+        assertThat(dry.out()).contains("1 instance would come over", "3 cannot come.");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out())
+                .contains("not taken: ORDERS/a/b: instanceId has U+002F at position 1, which is not allowed")
+                .contains("not taken: ORDERS/large: it has 1200", "limits.document-kib allows 1048576")
+                .contains("cannot be read: ORDERS/p70000: port 70000 is out of range 0 to 65535")
+                .contains("1 instance came over, 0 were there alike, 0 were left, 3 did not come.");
+        assertThat(node.instance("ORDERS", "fine")).isNotNull();
+    }
+
+    @Test
+    void a_full_target_is_retried_and_then_reported() {
+        try (RunningNode small = new RunningNode("limits.instances=3")) {
+            old.lists(IntStream.range(0, 50)
+                    .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
+                    .toArray(RegisteredInstance[]::new));
+
+            CommandRun run = CommandRun.of("import", "--from", old.url(), "--to", small.url());
+
+            assertThat(run.code()).isEqualTo(2);
+            assertThat(run.err())
+                    .contains("rollcall: " + small.url() + "/ cannot answer now (503)")
+                    .containsPattern("\\d+ of 50 had come over")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void a_target_that_is_busy_for_a_moment_receives_all_instances() {
+        old.lists(Listings.json());
+        String one = Listings.json(shown(instance("ORDERS", "o")));
+        old.answers("/source/eureka/apps", ListingServer.json(one));
+        old.mock.stubFor(post(anyUrl())
+                .inScenario("busy")
+                .whenScenarioStateIs(Scenario.STARTED)
+                .willReturn(aResponse().withStatus(503))
+                .willSetStateTo("ready"));
+        old.mock.stubFor(post(anyUrl())
+                .inScenario("busy")
+                .whenScenarioStateIs("ready")
+                .willReturn(aResponse().withStatus(204)));
+
+        CommandRun run = CommandRun.of("import", "--from", old.url("/source/"), "--to", old.url());
+
+        old.mock.verify(2, postRequestedFor(urlEqualTo("/eureka/apps/ORDERS")));
+        // This target accepts the registration but does not list the instance.
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out()).contains("not taken: ORDERS/o: it was taken, and is not there now");
+    }
+
+    @Test
+    void a_target_that_refuses_the_credentials_is_not_retried_and_the_reason_is_printed() {
+        old.lists(Listings.json());
+        old.answers("/source/eureka/apps", ListingServer.json(Listings.json(shown(instance("ORDERS", "o")))));
+        old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(401)));
+
+        CommandRun run = CommandRun.of(
+                "import", "--from", old.url("/source/"), "--to", "http://anna:geheim@127.0.0.1:" + old.mock.port());
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err())
+                .contains("does not take this name and password (401)", "0 of 1 had come over")
+                .doesNotContain("geheim");
+        old.mock.verify(1, postRequestedFor(anyUrl()).withHeader("Authorization", equalTo("Basic YW5uYTpnZWhlaW0=")));
+    }
+
+    @Test
+    void an_unreachable_registry_gives_exit_code_2_and_one_line() {
+        old.lists(shown(instance("ORDERS", "o")));
+
+        CommandRun from = CommandRun.of("import", "--from", "http://127.0.0.1:1/", "--to", node.url());
+        CommandRun to = CommandRun.of("import", "--from", old.url(), "--to", "http://127.0.0.1:1/");
+        CommandRun none = CommandRun.of("import");
+
+        for (CommandRun run : List.of(from, to)) {
+            assertThat(run.code()).isEqualTo(2);
+            assertThat(run.err())
+                    .contains("cannot connect to http://127.0.0.1:1/")
+                    .hasLineCount(1);
+        }
+        assertThat(none.code()).isEqualTo(2);
+        assertThat(none.err()).contains("--from").hasLineCount(1);
+    }
+
+    @Test
+    void names_that_need_url_encoding_are_imported() {
+        old.lists(shown(instance("MY APP+Ü", "host:8080:x y%2Fz")), shown(instance("A?B#C", "ü")));
+
+        CommandRun run = bring();
+
+        assertThat(run.code()).as(run.out() + run.err()).isZero();
+        assertThat(node.instance("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
+        assertThat(node.instance("A?B#C", "ü")).isNotNull();
+    }
+}

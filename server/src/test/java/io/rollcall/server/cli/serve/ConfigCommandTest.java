@@ -1,0 +1,24 @@
+package io.rollcall.server.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.platform.config.Keys;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class ConfigCommandTest {
+    @Test
+    void json_has_every_setting_with_its_source_and_no_password() throws IOException {
+        CommandRun run = CommandRun.of("config", "--json", "--eureka-peers", "http://u:secret@eureka:8761/eureka/");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        JsonNode settings = new ObjectMapper().readTree(run.out());
+        assertThat(settings).hasSize(Keys.all().size());
+        assertThat(settings.at("/eureka-peers/value").asText()).isEqualTo("http://***@eureka:8761/eureka/");
+        assertThat(settings.at("/eureka-peers/source").asText()).isEqualTo("flag --eureka-peers");
+        assertThat(settings.at("/port/value").asText()).isEqualTo("8761");
+    }
+}

@@ -1,0 +1,191 @@
+package io.rollcall.server.cli.why;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.JsonText;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WhyCommandTest {
+    private static List<String> lines(CommandRun run) {
+        return run.out()
+                .lines()
+                .map(line -> line.replaceAll("\\b[0-9]+s", "Ns").replaceAll("[0-9-]{10}T[0-9:]{8}Z", "TIME"))
+                .toList();
+    }
+
+    @Test
+    void an_instance_that_an_operator_took_out_and_removed_is_explained_with_what_to_do_next() {
+        try (RunningNode node = new RunningNode("name=a")) {
+            node.register(Instances.registered(Instances.up("SHOP", "Bob's")));
+            CommandRun.of("override", "shop", "Bob's", "out-of-service", "--at", node.url());
+            CommandRun run = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
+            CommandRun.of("cancel", "shop", "Bob's", "--at", node.url());
+            CommandRun gone = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
+
+            assertThat(run.code()).isZero();
+            assertThat(lines(run))
+                    .containsExactly(
+                            "SHOP Bob's is listed, but most clients leave it out, because it is out of service:"
+                                    + " 127.0.0.1 set out of service Ns ago, and the instance says up.",
+                            "Remove what was set: rollcall override SHOP 'Bob'\\''s' none",
+                            "At node a now:",
+                            "- It was registered Ns ago and renewed Ns ago. Without another renewal, it expires in Ns.",
+                            "What happened:",
+                            "- TIME at a: registered",
+                            "- TIME at a: was set to OUT_OF_SERVICE, by 127.0.0.1");
+            assertThat(gone.code()).isEqualTo(1);
+            assertThat(lines(gone))
+                    .startsWith("SHOP Bob's is not registered. Ns ago, it was cancelled, by 127.0.0.1.")
+                    .endsWith("- TIME at a: was cancelled, by 127.0.0.1");
+        }
+    }
+
+    @Test
+    void an_application_is_explained_by_the_instances_that_came_and_went() {
+        try (RunningNode node = new RunningNode("name=a")) {
+            Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
+            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            node.register(Instances.registered(Instances.up("SHOP", "s-2")));
+            CommandRun.of(at, "override", "shop", "s-1", "down");
+            CommandRun.of(at, "cancel", "shop", "s-2");
+
+            CommandRun run = CommandRun.of(at, "why", "shop");
+            CommandRun mistyped = CommandRun.of(at, "why", "shops");
+            CommandRun.of(at, "cancel", "shop", "s-1");
+            CommandRun gone = CommandRun.of(at, "why", "shop", "--json");
+
+            assertThat(run.code()).isZero();
+            assertThat(lines(run))
+                    .containsExactly(
+                            "SHOP at node a now:",
+                            "- Instances: 1 listed, 0 of them up.",
+                            "What came and went lately:",
+                            "- TIME at a: s-1 registered",
+                            "- TIME at a: s-2 registered",
+                            "- TIME at a: s-2 was cancelled, by 127.0.0.1",
+                            "All about one instance: rollcall why SHOP ID");
+            assertThat(mistyped.out()).contains("did you mean SHOP?");
+            assertThat(gone.code()).isEqualTo(1);
+            assertThat(JsonText.read(gone.out()).path("events").findValuesAsText("id"))
+                    .containsExactly("s-1", "s-2", "s-2", "s-1");
+        }
+    }
+
+    @Test
+    void every_node_is_asked_and_one_that_knows_the_instance_suffices() throws IOException {
+        String closed = "http://127.0.0.1:" + Ports.free();
+        try (RunningNode a = new RunningNode("name=a");
+                RunningNode b = new RunningNode("name=b")) {
+            b.register(Instances.registered(Instances.up("SHOP", "s-1").withStatus(InstanceStatus.DOWN)));
+            String all = String.join(",", closed, a.url(), b.url());
+
+            CommandRun run = CommandRun.of("why", "SHOP", "s-1", "--json", "--at", all);
+            CommandRun missing = CommandRun.of("why", "SHOP", "s-2", "--at", b.url());
+
+            JsonNode answer = new ObjectMapper().readTree(run.out());
+            assertThat(run.code()).isZero();
+            assertThat(answer.path("cause").asText())
+                    .startsWith("is missing at node a.")
+                    .contains("it is down, as the instance says itself");
+            assertThat(answer.at("/nodes").findValuesAsText("known")).containsExactly("false", "true");
+            assertThat(answer.at("/nodes/0/story/1").asText()).contains("remembers nothing of it. It started");
+            assertThat(answer.at("/events/0/event").asText()).isEqualTo("REGISTERED");
+            assertThat(answer.at("/notAsked/0").asText()).contains("cannot connect to " + closed);
+            assertThat(missing.code()).isEqualTo(1);
+            assertThat(missing.out()).contains("no node remembers it", "did you mean s-1?");
+        }
+    }
+
+    @Test
+    void the_node_that_made_a_change_tells_its_time_and_author() {
+        String event =
+                """
+                {"at":"2026-01-01T00:00:0%sZ","event":"STATUS_SET","says":"was set to DOWN","by":%s,"node":"b",
+                 "write":%s,"times":1}""";
+        String history = "{\"node\":\"%s\",\"events\":[%s]}";
+        List<PastEvent> past = PastEvent.merged(List.of(
+                JsonText.read(history.formatted("a", event.formatted(5, "null", "\"b@1:7\""))),
+                JsonText.read(history.formatted(
+                        "b",
+                        event.formatted(3, "\"ops\\u001b[31m\"", "\"b@1:7\"") + ","
+                                + event.formatted(4, "null", "null")))));
+
+        assertThat(past.stream().map(PastEvent::line))
+                .containsExactly(
+                        "2026-01-01T00:00:03Z at b: was set to DOWN, by ops?[31m",
+                        "2026-01-01T00:00:04Z at b: was set to DOWN");
+    }
+
+    @Test
+    void an_expired_instance_is_explained_by_what_holds_it() {
+        InstanceFacts facts = new InstanceFacts(
+                JsonText.read("{\"mode\":\"ephemeral\",\"status\":\"UP\",\"stated\":\"UP\"}"),
+                JsonText.read(
+                        """
+                        {"registeredAt":"2026-01-01T00:00:00Z","renewedSecondsAgo":300,"leaseSecondsLeft":0,"held":true}"""));
+        JsonNode protection = JsonText.read(
+                """
+                {"reason":"too many at once","silentNodes":[
+                  {"reason":"node b is silent","held":[{"app":"SHOP","id":"s-1"}]}]}""");
+
+        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-1"), facts, protection, Instant.EPOCH))
+                .contains(
+                        "It has not renewed for 5m, and its lease has expired. It is still listed: node b is silent.");
+        assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-2"), facts, protection, Instant.EPOCH))
+                .contains(
+                        "It has not renewed for 5m, and its lease has expired. It is still listed: too many at once.");
+        assertThat(Diagnosis.ofListed(new InstanceKey("SHOP", "s-1"), facts, List.of(), Instant.EPOCH)
+                        .next())
+                .isEqualTo("See whether its process runs. If it does not: rollcall cancel SHOP s-1");
+    }
+
+    @Test
+    void the_node_that_keeps_the_lease_is_believed_when_it_holds_an_expired_instance() {
+        String listed =
+                "{\"registeredAt\":\"2026-01-01T00:00:00Z\",\"renewedSecondsAgo\":%s,\"vouchedBy\":%s,\"held\":%s}";
+        InstanceKey key = new InstanceKey("SHOP", "s-1");
+        WhyReport report = WhyReport.of(
+                key,
+                List.of(
+                        findings("a", listed.formatted(0, "\"b\"", false)),
+                        findings("b", listed.formatted(300, null, true))),
+                List.of(),
+                Instant.EPOCH);
+
+        assertThat(report.diagnosis().cause()).isEqualTo("is still listed, although it has not renewed for 5m");
+    }
+
+    private static NodeFindings findings(String node, String listed) {
+        InstanceFacts facts = new InstanceFacts(
+                JsonText.read("{\"mode\":\"ephemeral\",\"status\":\"UP\",\"stated\":\"UP\"}"), JsonText.read(listed));
+        return new NodeFindings(node, Optional.of(facts), "", JsonText.read("{\"events\":[]}"), List.of());
+    }
+
+    @Test
+    void a_missing_instance_may_be_hidden_or_behind_a_missing_link() {
+        JsonNode cluster = JsonText.read(
+                """
+                {"nodes":[{"name":"a","hidden":0},{"name":"b","hidden":4}],
+                 "mesh":{"missing":[{"what":"http://c:1","look":"the key peers of node a"}]}}""");
+
+        assertThat(InstanceStory.ofMissing(cluster))
+                .contains(
+                        "Node b is silent, and 4 of its instances are hidden. This may be one of them.",
+                        "The link to http://c:1 is missing, so an instance that registered there may be unknown here."
+                                + " Look at the key peers of node a.");
+    }
+}

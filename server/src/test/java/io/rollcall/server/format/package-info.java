@@ -1,5 +1,0 @@
-/** Tests of Eureka's XML, its compact formats and its status page, with recorded traffic and generated instances. */
-@NullMarked
-package io.rollcall.server.format;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rollcall.server.persistent;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package io.rollcall.server.platform.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Vips;
+import io.rollcall.testkit.ManualLoop;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The caller has {@code register=ORDERS*}. The applications STOCK and ORDERS-EU have instances. */
+class VipRulesTest {
+    private static final Identity ORDERS = Identity.parse("orders", "register=ORDERS*");
+
+    private static VipRules rules(boolean isStrict) {
+        AccessFile file = AccessFile.EMPTY;
+        for (Identity each : List.of(
+                ORDERS,
+                Identity.parse("orders", "register=OLD-ORDERS"),
+                Identity.parse("payment", "register=PAY*,ORDERS-PAID"),
+                Identity.parse("clients", "register=*,**"))) {
+            file = file.with(new AccessFile.Entry(each, GeneratedSecret.of(each.toString())));
+        }
+        return new VipRules(isStrict, new Credentials(file, new ManualLoop()), List.of("STOCK", "ORDERS-EU")::contains);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'orders, Orders-EU,,orders-paid'|''|''",
+                "payment|payment|''",
+                "'orders, PayPal ,shop'|PayPal|shop",
+                "Stock|Stock|''",
+                "stoc\u212a|stoc\u212a|''",
+                "old-orders|''|old-orders",
+                "*|''|*"
+            })
+    void an_address_outside_the_patterns_is_refused_if_it_belongs_to_others_or_the_rules_are_strict(
+            String list, String taken, String free) {
+        for (Vips vips : List.of(new Vips(list, null), new Vips("orders", list), new Vips(list, list))) {
+            VipRules.Foreign lenient = rules(false).check(ORDERS, vips);
+            assertThat(String.join(",", lenient.refused())).isEqualTo(taken);
+            assertThat(String.join(",", lenient.tolerated())).isEqualTo(free);
+
+            VipRules.Foreign strict = rules(true).check(ORDERS, vips);
+            assertThat(String.join(" ", strict.refused())).isEqualTo((taken + " " + free).strip());
+            assertThat(strict.tolerated()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"register=*", "operate", "admin", "eureka"})
+    void a_role_for_all_applications_may_use_every_address(String role) {
+        assertThat(rules(true).check(Identity.parse("other", role), new Vips("payment", "stock")))
+                .isEqualTo(VipRules.Foreign.NONE);
+    }
+}

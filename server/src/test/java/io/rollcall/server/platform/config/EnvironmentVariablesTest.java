@@ -1,0 +1,120 @@
+package io.rollcall.server.platform.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EnvironmentVariablesTest {
+    private final List<String> warnings = new ArrayList<>();
+
+    private Map<String, RawValue> read(Map<String, String> environment) {
+        return EnvironmentVariables.read(environment, warnings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a\r", "a ", " a\t", "\"a\"", "'a'\r"})
+    void blanks_quotes_and_line_ends_around_a_value_are_removed(String raw) {
+        assertThat(read(Map.of("ROLLCALL_NAME", raw)).get("name"))
+                .isEqualTo(new RawValue("a", raw, "environment variable ROLLCALL_NAME"));
+    }
+
+    @Test
+    void the_variables_of_commands_set_nothing_and_cause_no_warning() {
+        assertThat(read(Map.of("ROLLCALL_AT", "a:1", "ROLLCALL_TRUSTED_FILE", "t", "ROLLCALL_CREDENTIALS_FILE", "c")))
+                .isEmpty();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void quotes_inside_a_value_are_kept() {
+        assertThat(read(Map.of("ROLLCALL_RAFT_CLUSTER", "'a' or 'b'")).get("raft.cluster"))
+                .isEqualTo(RawValue.of("'a' or 'b'", "environment variable ROLLCALL_RAFT_CLUSTER"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_PROT,ROLLCALL_PORT",
+        "ROLLCALL_PRT,ROLLCALL_PORT",
+        "ROLLCALL_NAMES,ROLLCALL_NAME",
+        "ROLLCALL_PEER,ROLLCALL_PEERS",
+        "ROLLCALL_DATADIR,ROLLCALL_DATA_DIR",
+        "ROLLCALL_CLUSTER_SECRETS_FILE,ROLLCALL_CLUSTER_SECRET_FILE",
+        "ROLLCALL_RAFT_NODES,ROLLCALL_RAFT_MEMBERS",
+        "ROLLCALL_LIMITS_DOCUMENT_SIZE,ROLLCALL_LIMITS_DOCUMENT_KIB",
+        "ROLLCALL_SELF_PRESERVATION,ROLLCALL_SELF_PRESERVATION_ENABLED",
+        "ROLLCALL_EUREKA_PEERS_PASSWORD,ROLLCALL_EUREKA_PEERS_DELAY",
+        "ROLLCALL_LOG_FILE,ROLLCALL_LOG_LEVEL"
+    })
+    void a_misspelled_setting_stops_the_start_and_the_message_suggests_the_right_one(String variable, String meant) {
+        assertThatThrownBy(() -> read(Map.of(variable, "x")))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageStartingWith(
+                        "environment variable " + variable + " sets nothing; " + meant + " is probably meant");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_HTTP_PROXY, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
+        "ROLLCALL_HTTP_CONTEXTPATH, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
+        "ROLLCALL_HTTP_CONTEXT_PATH, ignored: http.context-path"
+    })
+    void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String variable, String warning) {
+        assertThat(read(Map.of(variable, "http://proxy:3128/?"))).isEmpty();
+        assertThat(warnings).singleElement().asString().contains(variable, warning);
+    }
+
+    @Test
+    void variables_of_other_programs_give_one_warning() {
+        Map<String, RawValue> found = read(Map.of(
+                "ROLLCALL_JAR",
+                "x.jar",
+                "ROLLCALL_VERSION",
+                "1",
+                "ROLLCALL_PORT",
+                "1",
+                "ROLLCALL_CONFIG",
+                "x",
+                "JAR",
+                "y"));
+
+        assertThat(found).containsOnlyKeys("port");
+        assertThat(warnings).singleElement().asString().contains("ROLLCALL_JAR, ROLLCALL_VERSION;");
+    }
+
+    /** The variables that a pod gets for the Services rollcall and rollcall-raft with named ports. */
+    @Test
+    void service_links_of_kubernetes_are_ignored_with_one_warning() {
+        Map<String, RawValue> found = read(Map.ofEntries(
+                Map.entry("ROLLCALL_PORT", "tcp://10.0.0.1:8761"),
+                Map.entry("ROLLCALL_SERVICE_HOST", "10.0.0.1"),
+                Map.entry("ROLLCALL_SERVICE_PORT", "8761"),
+                Map.entry("ROLLCALL_SERVICE_PORT_HTTP", "8761"),
+                Map.entry("ROLLCALL_PORT_8761_TCP", "tcp://10.0.0.1:8761"),
+                Map.entry("ROLLCALL_PORT_8761_TCP_PROTO", "tcp"),
+                Map.entry("ROLLCALL_PORT_8761_TCP_PORT", "8761"),
+                Map.entry("ROLLCALL_PORT_8761_TCP_ADDR", "10.0.0.1"),
+                Map.entry("ROLLCALL_RAFT_SERVICE_HOST", "10.0.0.2"),
+                Map.entry("ROLLCALL_RAFT_PORT", "tcp://10.0.0.2:8762"),
+                Map.entry("ROLLCALL_NAME", "a")));
+
+        assertThat(found).containsOnlyKeys("name");
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("Kubernetes", "ROLLCALL_PORT,", "ROLLCALL_RAFT_PORT", "enableServiceLinks: false");
+    }
+
+    @Test
+    void a_port_that_is_a_number_is_a_setting() {
+        assertThat(read(Map.of("ROLLCALL_PORT", "8762\r")))
+                .hasEntrySatisfying("port", port -> assertThat(port.text()).isEqualTo("8762"));
+        assertThat(warnings).isEmpty();
+    }
+}

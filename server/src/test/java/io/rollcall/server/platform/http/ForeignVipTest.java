@@ -1,0 +1,107 @@
+package io.rollcall.server.platform.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.testkit.HttpAnswer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/** A caller with {@code register=ORDERS*} registers the virtual addresses of others, on every route. */
+class ForeignVipTest {
+    private static final String EUREKA = "/eureka/apps/ORDERS";
+    private static final String NATIVE = "/api/v1/instances/ORDERS/o-1";
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private SteeredNode node(boolean isStrict) {
+        Map<String, String> settings = new TreeMap<>(
+                new AccessList(folder).add("orders", "register=ORDERS*").settings());
+        settings.put("access.strict-vips", Boolean.toString(isStrict));
+        return SteeredNode.of(settings, true);
+    }
+
+    private static String json(String plain, String secure) {
+        return new String(
+                EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1").withVips(new Vips(plain, secure))),
+                StandardCharsets.UTF_8);
+    }
+
+    private static HttpAnswer send(SteeredNode node, String method, String path, String body) {
+        String type = body.startsWith("<") ? "application/xml" : "application/json";
+        return node.send(method, path, body, "Content-Type", type, "Authorization", AccessList.basic("orders"));
+    }
+
+    @Test
+    void every_route_refuses_a_foreign_address_and_names_the_line_that_would_permit_it() {
+        String xml = "<instance><instanceId>o-1</instanceId><app>ORDERS</app><hostName>h</hostName>"
+                + "<ipAddr>10.0.0.1</ipAddr><dataCenterInfo><name>MyOwn</name></dataCenterInfo>"
+                + "<vipAddress>orders,Payment</vipAddress></instance>";
+        try (SteeredNode node = node(true)) {
+            for (String query : List.of("", "?ephemeral=false")) {
+                List<HttpAnswer> answers = List.of(
+                        send(node, "POST", EUREKA + query, json("orders,Payment", "orders")),
+                        send(node, "POST", EUREKA + query, json("orders", "Payment")),
+                        send(node, "POST", EUREKA + query, xml),
+                        send(node, "PUT", NATIVE + query, json("Payment", "orders")));
+                assertThat(answers)
+                        .extracting(answer -> answer.expect(403).detail())
+                        .containsOnly("'orders' may not use the virtual address Payment. This line in the access file"
+                                + " would permit it: orders register=ORDERS*,PAYMENT SECRET");
+            }
+            assertThat(node.registry.size()).isZero();
+
+            send(node, "POST", EUREKA, json("orders,orders-eu", "Orders")).expect(204);
+            assertThat(node.plainRegistrations()).isOne();
+        }
+    }
+
+    @Test
+    void an_instance_that_already_has_a_foreign_address_cannot_become_persistent() {
+        try (SteeredNode node = node(true)) {
+            InstanceKey key =
+                    node.register(SteeredNode.instance("ORDERS", "o-1").withVips(new Vips("payment", null)));
+
+            send(node, "POST", NATIVE + "/mode?ephemeral=false", "").expect(403);
+
+            assertThat(node.registry.entries().holds(key)).isFalse();
+        }
+    }
+
+    @Test
+    void without_the_setting_a_free_address_gets_one_warning_and_that_of_an_application_is_refused() {
+        Logger audit = (Logger) LoggerFactory.getLogger("rollcall.audit");
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        audit.addAppender(logged);
+        try (SteeredNode node = node(false)) {
+            send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
+            send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
+            node.register("PAYMENT", "p-1");
+            send(node, "POST", EUREKA, json("payment", "payment")).expect(403);
+        } finally {
+            audit.detachAppender(logged);
+        }
+        assertThat(logged.list)
+                .extracting(event -> event.getLevel() + " " + event.getFormattedMessage())
+                .satisfiesExactly(
+                        warning -> assertThat(warning)
+                                .startsWith("WARN admitted POST /eureka/apps/ORDERS (ORDERS/o-1) from 'orders' at"
+                                        + " 127.0.0.1: access.strict-vips would refuse the virtual address payment.")
+                                .contains("orders register=ORDERS*,PAYMENT"),
+                        refusal ->
+                                assertThat(refusal).startsWith("WARN refused POST /eureka/apps/ORDERS (ORDERS/o-1)"));
+    }
+}

@@ -1,0 +1,254 @@
+package io.rollcall.server.platform.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.testkit.HttpAnswer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sends a request of each route as each kind of caller. */
+@Timeout(120)
+class RouteAccessTest {
+    /** Every route, with the query of its request. A new one must be listed here. HEAD is like GET. */
+    private static final List<Request> REQUESTS =
+            """
+            anyone   GET /actuator/health
+            anyone   GET /actuator/health/liveness
+            anyone   GET /actuator/health/readiness
+            anyone   GET /health/live
+            anyone   GET /health/ready
+            read     GET
+            read     GET /api/v1/applications
+            read     GET /api/v1/applications/{app}
+            read     GET /api/v1/applications/{app}/history
+            read     GET /api/v1/cluster
+            read     GET /api/v1/identity
+            read     GET /api/v1/instances/{app}/{id}
+            read     GET /api/v1/instances/{app}/{id}/history
+            read     GET /api/v1/protection
+            read     GET /api/v1/raft
+            read     GET /api/v1/raft/entries
+            read     GET /api/v1/version
+            read     GET /api/v1/watch ?wait=1s
+            logout   GET /logout
+            read     GET /metrics
+            read     GET /openapi.json
+            read     GET /page.json
+            read     GET /serverinfo/statusoverrides
+            read     GET /{base}/apps
+            read     GET /{base}/apps/delta
+            read     GET /{base}/apps/{app}
+            read     GET /{base}/apps/{app}/{id}
+            read     GET /{base}/instances/{id}
+            read     GET /{base}/status
+            read     GET /{base}/{kind}/{vip}
+            read     GET /{name}
+            register PUT /{base}/apps/{app}/{id}
+            register PUT /{base}/apps/{app}/{id}/metadata ?a=b
+            register PUT /{base}/apps/{app}/{id}/status ?value=DOWN
+            register DELETE /{base}/apps/{app}/{id}/status
+            register DELETE /{base}/apps/{app}/{id}
+            register POST /{base}/apps/{app}
+            register PUT /api/v1/instances/{app}/{id}/override ?status=DOWN
+            register DELETE /api/v1/instances/{app}/{id}/override
+            register POST /api/v1/instances/{app}/{id}/drain ?wait=1s
+            register POST /api/v1/instances/{app}/{id}/mode ?ephemeral=true
+            register DELETE /api/v1/instances/{app}/{id}
+            register PUT /api/v1/instances/{app}/{id}
+            renewals POST /api/v1/renewals
+            operate  DELETE /api/v1/protection
+            operate  PUT /{base}/asg/{name}/status ?value=ENABLED
+            eureka   POST /{base}/peerreplication/batch
+            admin    POST /api/v1/raft/members ?member=b@127.0.0.1:1
+            admin    POST /api/v1/raft/leader ?name=b
+            admin    POST /api/v1/raft/snapshot
+            admin    POST /api/v1/raft/entries
+            admin    DELETE /api/v1/raft/members/{name}
+            peer     * /replication/v1/hello
+            peer     * /replication/{rest}
+            """
+                    .lines()
+                    .map(Request::read)
+                    .toList();
+
+    private static final List<String> CALLERS =
+            List.of("anonymous", "read", "own", "other", "operate", "eureka", "admin");
+
+    /** What each of the {@link #CALLERS} gets. "ok" stands for the answer of a node without access file. */
+    private static final Map<String, String> ANSWERS = Map.of(
+            "anyone", "ok ok ok ok ok ok ok",
+            "read", "401 ok ok ok ok ok ok",
+            // Each login is refused once, so that a browser forgets it.
+            "logout", "401 401 401 401 401 401 401",
+            "register", "401 403 ok 403 ok 403 ok",
+            "renewals", "401 403 ok ok ok 403 ok",
+            "operate", "401 403 403 403 ok 403 ok",
+            "eureka", "401 403 403 403 403 ok 403",
+            "admin", "401 403 403 403 403 403 ok",
+            // These routes ask for the cluster secret instead.
+            "peer", "ok ok ok ok ok ok ok");
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private Map<String, String> settings = Map.of();
+
+    private record Request(String kind, String route, String query) {
+        static Request read(String line) {
+            String[] words = line.split(" +", -1);
+            String route = words[1] + " " + (words.length > 2 ? words[2] : "");
+            return new Request(words[0], route, words.length > 3 ? words[3] : "");
+        }
+
+        String method() {
+            return route.startsWith("*") ? "POST" : route.substring(0, route.indexOf(' '));
+        }
+
+        String target() {
+            String path = route.substring(route.indexOf(' ') + 1);
+            return (path.isEmpty() ? "/" : path)
+                            .replace("/{name}", path.equals("/{name}") ? "/page.css" : "/b")
+                            .replace("{base}", "eureka")
+                            .replace("{kind}/{vip}", "vips/orders")
+                            .replace("{app}", "orders")
+                            .replace("{id}", "o-1")
+                            .replace("{rest}", "v1/batch")
+                    + query;
+        }
+
+        private String body() {
+            if (route.endsWith("/renewals")) {
+                return "{\"renewals\":[{\"app\":\"orders\",\"id\":\"o-1\"}]}";
+            }
+            return route.endsWith("/batch")
+                    ? "{\"replicationList\":[]}"
+                    : new String(
+                            EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        }
+
+        HttpAnswer send(SteeredNode node, String method, String caller, String header) {
+            boolean hasBody = route.matches("POST .*(\\{app}|/batch|/renewals)|PUT /api/v1/instances/\\{app}/\\{id}");
+            return node.send(
+                    method,
+                    target(),
+                    hasBody ? body() : "",
+                    "Content-Type",
+                    "application/json",
+                    "Accept",
+                    "application/json",
+                    caller.equals("anonymous") ? "X-None" : "Authorization",
+                    AccessList.basic(caller),
+                    header,
+                    "true");
+        }
+    }
+
+    @BeforeEach
+    void writeAccessFile() {
+        settings = new AccessList(folder)
+                .add("read", "read")
+                .add("own", "register=CART,ORD*S")
+                .add("other", "register=PAYMENT,ORDER")
+                .add("operate", "operate")
+                .add("eureka", "eureka")
+                .add("admin", "admin")
+                .settings();
+    }
+
+    @Test
+    void every_route_is_listed() {
+        try (SteeredNode node = new SteeredNode()) {
+            assertThat(REQUESTS.stream().map(Request::route))
+                    .containsExactlyInAnyOrderElementsOf(node.routes().stream()
+                            .map(Route::label)
+                            .filter(Predicate.not(label -> label.startsWith("HEAD")))
+                            .toList());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void each_caller_may_do_what_its_role_allows(boolean withLane) {
+        try (SteeredNode secured = SteeredNode.of(settings, withLane);
+                SteeredNode open = SteeredNode.of(Map.of(), withLane)) {
+            for (Request request : REQUESTS) {
+                assertAnswers(secured, open, request, request.method(), "X-None", request.kind);
+                if (request.method().equals("GET")) {
+                    assertAnswers(secured, open, request, "HEAD", "X-None", request.kind);
+                }
+            }
+            assertThat(secured.plainRenewals()).isEqualTo(open.plainRenewals());
+            assertThat(secured.plainRenewals() > 0).isEqualTo(withLane);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"X-Replication", "x-netflix-discovery-replication"})
+    void a_replicated_change_needs_the_role_of_a_eureka_server(String header) {
+        try (SteeredNode secured = SteeredNode.of(settings, true);
+                SteeredNode open = new SteeredNode()) {
+            for (Request request : REQUESTS) {
+                boolean isReplicated = request.kind.equals("register") && request.route.contains("{base}");
+                String kind = isReplicated ? "eureka" : request.kind;
+                assertAnswers(secured, open, request, request.method(), header, kind);
+            }
+        }
+    }
+
+    private static void assertAnswers(
+            SteeredNode secured, SteeredNode open, Request request, String method, String header, String kind) {
+        String[] answers = ANSWERS.getOrDefault(kind, "").split(" ", -1);
+        for (int i = 0; i < CALLERS.size(); i++) {
+            String caller = CALLERS.get(i);
+            secured.register("ORDERS", "o-1");
+            open.register("ORDERS", "o-1");
+            long renewals = secured.renewals();
+            String expected = answers[i];
+            int status = request.send(secured, method, caller, header).status();
+            if (expected.equals("ok")) {
+                assertThat(status)
+                        .as("%s %s as %s", method, request, caller)
+                        .isEqualTo(request.send(open, method, caller, header).status());
+            } else {
+                assertThat(status).as("%s %s as %s", method, request, caller).isEqualTo(Integer.parseInt(expected));
+                assertThat(secured.renewals()).isEqualTo(renewals);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET,     /nothing/here,          401, 404",
+        "GET,     /eureka/apps/a/b/c,     401, 404",
+        "PATCH,   /eureka/apps,           401, 405",
+        "OPTIONS, /eureka/apps/ORDERS,    401, 200",
+        "GET,     /eureka/%61pps,         401, 404",
+        "GET,     /health/other,          401, 404",
+        "PUT,     /v2/apps/ORDERS/o-1,    401, 404",
+        "PUT,     //eureka//apps/ORDERS/x,401, 404",
+        "PUT,     /eureka/apps/%4FRDERS/x,401, 404",
+        "PUT,     /eureka/apps/CARD/x,    401, 403",
+        "PUT,     /eureka/apps/%43ARD/x/, 401, 403",
+        "PUT,     /eureka/apps/%2FORDERS/x, 401, 403",
+    })
+    void unusual_paths_are_checked_too(String method, String path, int anonymous, int own) {
+        try (SteeredNode node = SteeredNode.of(settings, true)) {
+            assertThat(node.send(method, path, "").status()).isEqualTo(anonymous);
+            assertThat(node.send(method, path, "", "Authorization", AccessList.basic("own"))
+                            .status())
+                    .isEqualTo(own);
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.rollcall.server.platform.http;
+
+import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.ApiServer;
+import io.rollcall.server.node.RegistryCore;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.server.platform.measurement.TimeHistogram;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.tls.TlsFiles;
+import io.rollcall.server.protocol.v1.ClusterReport;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.format.NodeStatus;
+import io.rollcall.server.registry.persistent.MemoryStore;
+import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.watch.DeliveryTracker;
+import io.rollcall.server.registry.watch.WatchHub;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A node with a real socket, whose clock and readiness the test controls. */
+public final class SteeredNode implements HttpTarget, AutoCloseable {
+    public static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+
+    private static final NodeId SELF = new NodeId("steered", START.toEpochMilli());
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+    public final SteeredState state = new SteeredState();
+    public final Registry registry;
+    public final Replica replica;
+    public final HeapBudget budget;
+    /** The store of its persistent entries. */
+    public final MemoryStore store;
+
+    public final WatchHub watches;
+    public final DeliveryTracker drains;
+    public volatile ClusterReport cluster = ClusterReport.alone(SELF);
+    /** Answers for the other nodes whether their watchers have received a change. */
+    public volatile DeliveryTracker.Others others = (told, whenAll) -> whenAll.accept(Map.of());
+
+    /** Looks at its files only when the test calls {@link TlsFiles#refresh}. */
+    public final TlsFiles tls;
+
+    private final AtomicLong nanos;
+    private final ThreadLoop loop = new ThreadLoop("steered-entries");
+    private final ThreadLoop watchLoop = new ThreadLoop("steered-watches");
+    private final HttpServer server;
+
+    /** @param settings in addition to the defaults for tests, each of the form {@code key=value} */
+    public SteeredNode(String... settings) {
+        this(later -> List.of(), settings);
+    }
+
+    /** @param more creates additional resources */
+    public SteeredNode(Function<Executor, List<?>> more, String... settings) {
+        this(SELF, new AtomicLong(), null, RunningNode.settings(settings), true, more, HEAP);
+    }
+
+    /** Creates a node without the fast lane. */
+    public static SteeredNode withoutLane() {
+        return of(Map.of(), false);
+    }
+
+    public static SteeredNode of(Map<String, String> settings, boolean withLane) {
+        return new SteeredNode(SELF, new AtomicLong(), null, settings, withLane, later -> List.of(), HEAP);
+    }
+
+    /** Creates a node with the heap budget of another heap than that of this process. */
+    public static SteeredNode withHeap(long heapBytes, String... settings) {
+        return new SteeredNode(
+                SELF, new AtomicLong(), null, RunningNode.settings(settings), true, later -> List.of(), heapBytes);
+    }
+
+    /**
+     * Creates one of several nodes.
+     *
+     * @param nanos the time that has passed since {@link #START}
+     * @param store the store of the persistent entries
+     */
+    public static SteeredNode sharing(NodeId self, AtomicLong nanos, MemoryStore store) {
+        return new SteeredNode(self, nanos, store, Map.of(), true, later -> List.of(), HEAP);
+    }
+
+    private SteeredNode(
+            NodeId self,
+            AtomicLong nanos,
+            @Nullable MemoryStore shared,
+            Map<String, String> settings,
+            boolean lane,
+            Function<Executor, List<?>> more,
+            long heapBytes) {
+        this.nanos = nanos;
+        Map<String, String> all = new TreeMap<>(
+                Map.of("port", "0", "shutdown.grace", "0ms", "limits.instances", "1000", "cache-mib", "1"));
+        all.putAll(settings);
+        Config config = Config.of(all);
+        InstantSource wall = () -> START.plusNanos(nanos.get());
+        RegistryCore core = RegistryCore.create(
+                config,
+                self,
+                new RegistryCore.Environment(
+                        wall, nanos::get, new SplittableRandom(self.hashCode()), loop, watchLoop, heapBytes),
+                caller -> true,
+                state::mayBeRead);
+        budget = core.budget();
+        replica = core.replica();
+        registry = core.registry();
+        watches = core.watches();
+        store = shared == null ? new MemoryStore("steered", wall) : shared;
+        core.entries().join(replica, store, PersistentEntries.NOBODY);
+        drains = new DeliveryTracker(
+                watches, core.source(), (told, whenAll) -> others.ask(told, whenAll), watchLoop, self.hashCode());
+        NodeStatus status = new NodeStatus(
+                new NodeStatus.Machine(1, 1, 1, Duration.ZERO),
+                new NodeStatus.Peers(List.of(), List.of(), List.of()),
+                null);
+        tls = TlsFiles.open(config);
+        server = ApiServer.create(
+                config,
+                new Connections(config, tls),
+                core,
+                drains,
+                wall,
+                () -> status,
+                state,
+                () -> cluster,
+                new TimeHistogram(),
+                null,
+                (kind, request) -> request,
+                lane,
+                more);
+        try {
+            server.start();
+        } catch (IOException taken) {
+            throw new UncheckedIOException(taken);
+        }
+    }
+
+    public int port() {
+        return server.port();
+    }
+
+    public List<Route> routes() {
+        return server.routes();
+    }
+
+    /** Returns method and path template of each route. */
+    public List<String> routeLabels() {
+        return routes().stream().map(Route::label).toList();
+    }
+
+    private long fastAnswers(String method) {
+        return routes().stream()
+                .filter(route -> route.label().startsWith(method + " "))
+                .mapToLong(route -> route.fastAnswers().sum())
+                .sum();
+    }
+
+    /** Returns the number of renewals that the fast lane answered. */
+    public long plainRenewals() {
+        return fastAnswers("PUT");
+    }
+
+    /** Returns the number of reads that the fast lane answered. */
+    public long plainReads() {
+        return fastAnswers("GET");
+    }
+
+    /** Returns the number of registrations that the fast lane answered. */
+    public long plainRegistrations() {
+        return fastAnswers("POST");
+    }
+
+    /** Returns the number of cancelled instances whose request the fast lane answered. */
+    public long plainCancels() {
+        return fastAnswers("DELETE");
+    }
+
+    @Override
+    public String url() {
+        return "http://127.0.0.1:" + server.port();
+    }
+
+    /** Advances the clock, with the regular ticks of a node. */
+    public void pass(Duration duration) {
+        long until = nanos.get() + duration.toNanos();
+        while (nanos.get() < until) {
+            nanos.set(Math.min(nanos.get() + 200_000_000, until));
+            replica.tick();
+        }
+    }
+
+    /** Creates an instance that is UP, renews every 30 s and has a lease of 90 s. */
+    public static Instance instance(String app, String id) {
+        return Instances.up(app, id).withLease(new LeaseTerms(30, 90)).withLastDirtyTimestamp(START.toEpochMilli());
+    }
+
+    /** Simulates another process with the same node name and a later start, so that this node steps back. */
+    public void fence() {
+        NodeId other = new NodeId("other", 1);
+        NodeId namesake = new NodeId(replica.self().name(), replica.self().incarnation() + 1);
+        for (long beat = 1; beat <= 5; beat++) {
+            LaneItem.Summary.Progress alive = new LaneItem.Summary.Progress(namesake, 0, beat);
+            LaneItem summary = new LaneItem.Summary(List.of(alive), new TreeMap<>(), List.of());
+            replica.protocol().receive(other, new PeerRequest.Batch(List.of(summary)));
+            pass(Duration.ofSeconds(1));
+        }
+    }
+
+    public InstanceKey register(String app, String id) {
+        return register(instance(app, id));
+    }
+
+    public InstanceKey register(Instance instance) {
+        registry.register(Instances.registered(instance), RequestOrigin.CLIENT);
+        return instance.key();
+    }
+
+    /** Registers an instance as a persistent entry. */
+    public InstanceKey persist(Instance instance) {
+        putJson("/api/v1/instances/" + instance.key() + "?ephemeral=false", InstanceBody.of(instance))
+                .expect(200);
+        return instance.key();
+    }
+
+    public void cancel(InstanceKey key) {
+        registry.cancel(key, RequestOrigin.CLIENT);
+    }
+
+    public void override(InstanceKey key, InstanceStatus status) {
+        registry.setStatus(key, status, OptionalLong.empty(), RequestOrigin.CLIENT);
+    }
+
+    /** Removes the override of a status. */
+    public void clearOverride(InstanceKey key, InstanceStatus fallback) {
+        registry.clearStatus(key, fallback, OptionalLong.empty(), RequestOrigin.CLIENT);
+    }
+
+    public void renew(InstanceKey key) {
+        registry.renew(key, OptionalLong.empty(), null, RequestOrigin.CLIENT);
+    }
+
+    /** Returns an instance that the node must have. */
+    public LiveInstance held(InstanceKey key) {
+        return Objects.requireNonNull(registry.get(key), key::toString);
+    }
+
+    /** Registers ten instances that stop renewing at the same time, so that self-preservation holds them. */
+    public void holdTen() {
+        for (int i = 0; i < 10; i++) {
+            register("HELD", "held-" + i);
+        }
+        pass(Duration.ofSeconds(100));
+    }
+
+    /** The number of leases that clients have renewed. */
+    public long renewals() {
+        return replica.counters().of(ReplicationCounter.RENEWED_HOME)
+                + replica.counters().of(ReplicationCounter.RENEWED_FORWARDED);
+    }
+
+    @Override
+    public void close() {
+        server.close();
+        watchLoop.close();
+        loop.close();
+    }
+}

@@ -1,0 +1,155 @@
+package io.rollcall.server.platform.http.guard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.protocol.peers.PeerHeaders;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.RawRequest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sends requests with foreign {@code Origin} headers to every route that can change something. */
+@Timeout(60)
+class BrowserGateTest {
+    private static final String FOREIGN = "Origin: http://evil.test\r\n";
+    private static final String DRAIN = "POST /api/v1/instances/ORDERS/o-1/drain?wait=1s";
+    private static final InstanceKey ONE = new InstanceKey("ORDERS", "o-1");
+
+    @AutoClose
+    private final SteeredNode node = new SteeredNode("browser.origins=https://registry.example.org");
+
+    /** All routes of the table that may change something, so also each new one. */
+    static Set<String> changes() {
+        Set<String> changes = new TreeSet<>(Set.of("POST " + PeerHeaders.HELLO, "OPTIONS /eureka/apps/ORDERS/o-1"));
+        try (SteeredNode any = new SteeredNode()) {
+            any.routeLabels().stream()
+                    .filter(label -> label.matches("(POST|PUT|DELETE|PATCH) .*"))
+                    .forEach(label -> changes.add(withNames(label)));
+        }
+        return changes;
+    }
+
+    private static String withNames(String path) {
+        return path.replace("{base}", "eureka")
+                .replace("{app}", "ORDERS")
+                .replace("{id}", "o-1")
+                .replaceAll("\\{[^}]*}", "x");
+    }
+
+    /** Sends a request whose answer must end the connection, and returns that answer. */
+    private HttpAnswer answer(RawRequest request) throws IOException {
+        try (HttpConnection connection = new HttpConnection(node.port())) {
+            connection.trySending(request.bytes());
+            HttpAnswer answer = connection.read();
+            assertThat(connection.rest()).isEmpty();
+            return answer;
+        }
+    }
+
+    /** @param line method and path */
+    private HttpAnswer ask(String line, String headers) throws IOException {
+        return answer(RawRequest.line(line + " HTTP/1.1")
+                .header("Host", "localhost:" + node.port())
+                .raw(headers));
+    }
+
+    @Test
+    void the_routes_are_found() {
+        assertThat(changes())
+                .contains(
+                        "PUT /eureka/apps/ORDERS/o-1",
+                        "POST /eureka/apps/ORDERS",
+                        "POST /api/v1/instances/ORDERS/o-1/drain",
+                        "DELETE /api/v1/raft/members/x",
+                        "POST /eureka/peerreplication/batch")
+                .hasSizeGreaterThan(20);
+    }
+
+    @ParameterizedTest
+    @MethodSource("changes")
+    void a_page_of_another_site_cannot_change_anything(String change) throws IOException {
+        node.register("ORDERS", "o-1");
+        String before = node.get("/api/v1/instances/ORDERS/o-1").text();
+        long renewals = node.renewals();
+
+        HttpAnswer refused = ask(change, FOREIGN).expectProblem(403, "browser.origins: http://evil.test");
+        assertThat(refused.head()).contains("Connection: close").doesNotContain("Access-Control");
+        ask(change.replace(" /", " //"), FOREIGN).expect(403);
+
+        assertThat(node.get("/api/v1/instances/ORDERS/o-1").text()).isEqualTo(before);
+        assertThat(node.renewals()).isEqualTo(renewals);
+    }
+
+    @Test
+    void a_registration_for_the_fast_lane_is_refused_too() throws IOException {
+        RawRequest register = RawRequest.json("POST", "/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "o-1"));
+
+        answer(register.raw(FOREIGN)).expect(403);
+        assertThat(node.registry.get(ONE)).isNull();
+        answer(register.header("Connection", "close")).expect(204);
+        assertThat(node.plainRegistrations()).isEqualTo(1);
+    }
+
+    @Test
+    void a_client_can_read_the_refusal_while_it_still_sends_the_body() throws IOException {
+        String body = " ".repeat(1 << 20);
+        answer(RawRequest.json("POST", "/eureka/apps/ORDERS", body).raw(FOREIGN))
+                .expect(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "", "http://localhost", "http://localhost:1"})
+    void an_origin_that_is_not_the_address_of_the_request_is_foreign(String origin) throws IOException {
+        node.register("ORDERS", "o-1");
+
+        ask(DRAIN, "Origin: " + origin + "\r\n").expect(403);
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void a_foreign_origin_beside_an_allowed_one_is_refused() throws IOException {
+        ask(DRAIN, "Origin: https://registry.example.org\r\n" + FOREIGN).expect(403);
+    }
+
+    @Test
+    void pages_of_the_node_and_of_a_listed_origin_can_drain_an_instance() throws IOException {
+        for (String origin : List.of("http://localhost:" + node.port(), "https://registry.example.org")) {
+            node.register("ORDERS", "o-1");
+            ask(DRAIN, "Connection: close\r\nOrigin: " + origin + "\r\n").expect(200);
+            assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+            node.delete("/api/v1/instances/ORDERS/o-1/override");
+        }
+    }
+
+    @Test
+    void requests_without_an_origin_and_reads_are_not_affected() throws IOException {
+        node.register("ORDERS", "o-1");
+
+        ask("PUT /eureka/apps/ORDERS/o-1", "Connection: close\r\n").expect(200);
+        assertThat(node.plainRenewals()).isEqualTo(1);
+        HttpAnswer read =
+                ask("GET /eureka/apps", "Connection: close\r\n" + FOREIGN).expect(200);
+        assertThat(read.head()).doesNotContain("Access-Control");
+        HttpAnswer head =
+                RawRequest.of("HEAD", "/eureka/apps").raw(FOREIGN).sendTo(node).expect(200);
+        assertThat(head.head()).doesNotContain("Access-Control");
+    }
+
+    private InstanceStatus status() {
+        var held = node.registry.get(ONE);
+        return held == null ? InstanceStatus.UNKNOWN : held.status();
+    }
+}

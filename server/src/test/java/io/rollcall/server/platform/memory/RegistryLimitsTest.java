@@ -1,0 +1,188 @@
+package io.rollcall.server.platform.memory;
+
+import static io.rollcall.server.platform.http.SteeredNode.instance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RegistryLimitsTest {
+    private static final String[] NAMES_THE_HEAP = {"heap budget", "instances", "-Xmx"};
+
+    private static Instance sized(String id, int metadataBytes) {
+        return instance("APP", id).withMetadata(Map.of("a", "x".repeat(metadataBytes)));
+    }
+
+    private static HttpAnswer register(SteeredNode node, Instance instance, String query) {
+        return node.post("/eureka/apps/APP" + query, InstanceBody.of(instance));
+    }
+
+    private static long used(SteeredNode node) {
+        return node.registry.budget().used(Share.REGISTRY);
+    }
+
+    /** Takes what instances could use, but for {@code left} bytes. */
+    private static void fill(SteeredNode node, long left) {
+        HeapBudget budget = node.registry.budget();
+        budget.take(Share.REGISTRY, budget.room(Share.REGISTRY) - left);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
+    void a_full_heap_refuses_what_adds_and_serves_the_rest(boolean withLane, String query) {
+        try (SteeredNode node = SteeredNode.of(Map.of(), withLane)) {
+            register(node, sized("known", 2_000), query).expect(204);
+            register(node, sized("leaving", 20_000), query).expect(204);
+            fill(node, 0);
+
+            register(node, sized("new", 10), query).expectProblem(503, NAMES_THE_HEAP);
+            register(node, sized("known", 9_000), query).expectProblem(503, NAMES_THE_HEAP);
+            node.put("/eureka/apps/APP/known/metadata?b=" + "y".repeat(1_000)).expectProblem(503, NAMES_THE_HEAP);
+            assertThat(node.registry.budget().refusals(Share.REGISTRY)).isEqualTo(3);
+            assertThat(node.held(sized("known", 0).key()).encoded().members()).hasSizeLessThan(3_000);
+
+            register(node, sized("known", 2_010), query).expect(204);
+            node.put("/eureka/apps/APP/known").expect(200);
+            node.put("/eureka/apps/APP/known/status?value=OUT_OF_SERVICE").expect(200);
+            node.get("/eureka/apps").expect(200);
+            node.delete("/eureka/apps/APP/leaving").expect(200);
+            register(node, sized("new", 10), query).expect(204);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
+    void a_refusal_leaves_the_connection_open_for_renewals(boolean withLane, String query) throws IOException {
+        try (SteeredNode node = SteeredNode.of(Map.of(), withLane);
+                HttpConnection connection = new HttpConnection(node.port())) {
+            node.register("APP", "known");
+            fill(node, 0);
+            byte[] registration = HttpConnection.post(
+                    "/eureka/apps/APP" + query,
+                    "",
+                    InstanceBody.up("APP", "new").json());
+
+            connection.ask(registration).expect(503);
+
+            connection.ask(HttpConnection.put("/eureka/apps/APP/known")).expect(200);
+        }
+    }
+
+    @Test
+    void metrics_and_the_cluster_report_show_the_share_of_the_registry() {
+        try (SteeredNode node = new SteeredNode()) {
+            fill(node, 0);
+            register(node, sized("new", 10), "").expect(503);
+
+            assertThat(node.get("/metrics").text()).contains("registry_heap_refusals_total{share=\"registry\"} 1.0");
+            assertThat(node.json("/api/v1/cluster")
+                            .at("/heap/shares/registry/usedBytes")
+                            .asLong())
+                    .isEqualTo(used(node));
+        }
+    }
+
+    @Test
+    void a_eureka_server_may_use_the_reserve() {
+        try (SteeredNode node = new SteeredNode()) {
+            fill(node, 0);
+
+            node.registry.register(Instances.registered(sized("theirs", 10)), RequestOrigin.EUREKA_PEER);
+
+            assertThat(node.registry.size()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void tombstones_count_until_they_are_collected() {
+        try (SteeredNode node = new SteeredNode()) {
+            InstanceKey key = node.register(sized("job", 5_000));
+            node.override(key, InstanceStatus.OUT_OF_SERVICE);
+            assertThat(node.replica.bytes()).isBetween(6_000L, 7_000L);
+
+            node.cancel(key);
+            assertThat(node.replica.bytes()).isBetween(500L, 1_000L);
+
+            node.pass(Duration.ofMinutes(16));
+            assertThat(node.replica.bytes()).isZero();
+        }
+    }
+
+    @Test
+    void a_removed_entry_gives_back_what_it_took() {
+        try (SteeredNode node = new SteeredNode()) {
+            node.persist(sized("db", 100));
+            node.persist(sized("db", 50_000));
+            assertThat(used(node)).isGreaterThan(50_000);
+
+            node.delete("/eureka/apps/APP/db").expect(200);
+
+            assertThat(node.registry.entries().bytes()).isZero();
+        }
+    }
+
+    @Test
+    void the_number_of_instances_is_limited_across_modes() {
+        try (SteeredNode node = new SteeredNode("limits.instances=2")) {
+            node.persist(sized("one", 1));
+            node.register(sized("two", 1));
+
+            register(node, sized("three", 1), "").expectProblem(503, "limits.instances");
+            register(node, sized("three", 1), "?ephemeral=false").expectProblem(503, "limits.instances");
+
+            node.post("/api/v1/instances/APP/one/mode?ephemeral=true", "").expect(200);
+            node.post("/api/v1/instances/APP/two/mode?ephemeral=false", "").expect(200);
+            assertThat(node.replica.has(sized("one", 1).key())).isTrue();
+        }
+    }
+
+    @Test
+    void an_entry_becomes_ephemeral_although_the_heap_is_full() {
+        try (SteeredNode node = new SteeredNode()) {
+            InstanceKey key = node.persist(sized("db", 100));
+            fill(node, -1_000_000);
+
+            node.post("/api/v1/instances/APP/db/mode?ephemeral=true", "").expect(200);
+
+            assertThat(node.replica.has(key)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?ephemeral=false"})
+    void metadata_grows_an_instance_only_to_the_limit_of_a_document(String query) {
+        try (SteeredNode node = new SteeredNode("limits.document-kib=4")) {
+            register(node, sized("big", 2_000), query).expect(204);
+
+            node.put("/eureka/apps/APP/big/metadata?b=" + "y".repeat(2_000)).expectProblem(400, "limits.document-kib");
+            node.put("/eureka/apps/APP/big/metadata?a=" + "y".repeat(2_500)).expect(200);
+        }
+    }
+
+    @Test
+    void no_setting_admits_an_instance_that_peers_cannot_read() {
+        try (SteeredNode node = new SteeredNode("limits.document-kib=8192")) {
+            String part = "x".repeat(900_000);
+            Instance huge =
+                    instance("APP", "huge").withMetadata(Map.of("a", part, "b", part, "c", part, "d", part, "e", part));
+
+            register(node, huge, "").expectProblem(400, "nodes replicate at most");
+
+            assertThat(node.registry.size()).isZero();
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.rollcall.server.protocol.eureka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.InstanceBody;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Compares rendered answers with cached ones, over real sockets. */
+class PlainReadsTest {
+    private static final int INSTANCES = 1_000;
+
+    @AutoClose
+    private final RunningNode node = new RunningNode();
+
+    /** Connections whose clients read late. */
+    private final List<HttpConnection> slow = new ArrayList<>();
+
+    @AfterEach
+    void closeSlow() throws IOException {
+        for (HttpConnection connection : slow) {
+            connection.close();
+        }
+    }
+
+    private HttpConnection slowly(String request) throws IOException {
+        HttpConnection connection = new HttpConnection(node.port(), 8_192);
+        slow.add(connection);
+        connection.send(request);
+        return connection;
+    }
+
+    @BeforeEach
+    void startFilled() throws IOException {
+        for (int i = 0; i < INSTANCES; i++) {
+            // Random metadata does not compress, so the answer exceeds the buffers of the sockets.
+            String notes = new SplittableRandom(i)
+                    .longs(500)
+                    .mapToObj(Long::toHexString)
+                    .collect(Collectors.joining());
+            InstanceBody body = InstanceBody.up("A", "i-" + i).with("metadata", Map.of("notes", notes));
+            node.post("/eureka/apps/A", body).expect(204);
+        }
+    }
+
+    @Test
+    void a_cached_answer_has_the_same_head_and_body_as_the_rendered_one() throws IOException {
+        for (String path : List.of("/eureka/apps", "/eureka/v2/apps/", "/v2/apps", "/eureka/apps/delta")) {
+            try (HttpConnection connection = new HttpConnection(node.port())) {
+                HttpAnswer rendered = connection.ask(get(path));
+                HttpAnswer kept = connection.ask(get(path));
+
+                assertThat(kept.timeless()).isEqualTo(rendered.timeless()).startsWith("HTTP/1.1 200 ");
+                assertThat(kept.body()).isEqualTo(rendered.body());
+            }
+        }
+    }
+
+    @Test
+    @Tag("waiting")
+    void slow_clients_delay_no_other_client_and_get_their_complete_answer() throws IOException {
+        byte[] expected = node.get("/eureka/apps", "Accept", "application/json", "Accept-Encoding", "gzip")
+                .body();
+        assertThat(expected.length).isGreaterThan(3_000_000);
+        // Together the answers exceed the memory limit, but all connections share the same cached bytes.
+        for (int i = 0; i < 60; i++) {
+            slowly(get("/eureka/apps"));
+        }
+        try (HttpConnection quick = new HttpConnection(node.port())) {
+            for (int i = 0; i < 10; i++) {
+                assertThat(quick.ask(get("/eureka/apps")).body()).isEqualTo(expected);
+            }
+        }
+        for (HttpConnection connection : slow) {
+            assertThat(connection.read().body()).isEqualTo(expected);
+            // The connection still works.
+            connection.ask(get("/eureka/apps/delta")).expect(200);
+        }
+    }
+
+    @Test
+    void slow_readers_of_rendered_answers_block_no_worker() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            node.put("/eureka/apps/A/i-1/metadata?turn=" + i).expect(200);
+            slowly(get("/eureka/apps"));
+        }
+        node.get("/eureka/apps/A").expect(200);
+        for (HttpConnection connection : slow) {
+            assertThat(connection.read().body().length).isGreaterThan(3_000_000);
+        }
+    }
+
+    @Test
+    @Tag("waiting")
+    void with_too_many_unread_answers_large_ones_are_refused_until_slow_clients_are_disconnected() throws IOException {
+        String refusal = "";
+        for (int i = 0; i < 100 && refusal.isEmpty(); i++) {
+            node.put("/eureka/apps/A/i-1/metadata?turn=" + i).expect(200);
+            String head = slowly(plain("application/json")).read(true).head();
+            refusal = head.startsWith("HTTP/1.1 200 ") ? "" : head;
+        }
+        assertThat(refusal).startsWith("HTTP/1.1 503 ").contains("\r\nRetry-After: 1\r\n");
+        // A resource answers this request.
+        HttpAnswer refused = node.get("/eureka/apps").expect(503);
+        assertThat(refused.header("Retry-After")).isEqualTo("1");
+        node.get("/eureka/apps/A/i-1").expect(200);
+
+        Eventually.until(() -> node.getJson("/eureka/apps").status() == 200);
+        assertThatThrownBy(
+                        () -> new DataInputStream(slow.get(0).socket().getInputStream()).readFully(new byte[7_000_000]))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void a_change_invalidates_the_cached_answer_at_once() throws IOException {
+        byte[] before = node.getJson("/eureka/apps").body();
+        node.delete("/eureka/apps/A/i-7").expect(200);
+        assertThat(node.getJson("/eureka/apps").body()).isNotEqualTo(before);
+    }
+
+    private static String get(String path) {
+        return "GET " + path + " HTTP/1.1\r\nHost: h\r\nAccept: application/json\r\nAccept-Encoding: gzip\r\n\r\n";
+    }
+
+    /** Requests the full list without compression, which makes the answer larger and faster to create. */
+    private static String plain(String type) {
+        return "GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAccept: " + type + "\r\n\r\n";
+    }
+}

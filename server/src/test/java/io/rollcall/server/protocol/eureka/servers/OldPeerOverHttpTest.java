@@ -1,0 +1,255 @@
+package io.rollcall.server.protocol.eureka.servers;
+
+import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
+import static io.rollcall.server.protocol.eureka.servers.NodeBeside.instance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.http.Fault;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.testkit.Eventually;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that replicates over real HTTP with a scripted Eureka server. */
+@Tag("waiting")
+class OldPeerOverHttpTest {
+    private static final String BATCH = "/eureka/peerreplication/batch/";
+    private static final String NOTHING =
+            "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
+
+    private final WireMockServer old =
+            new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
+    private @Nullable NodeBeside running;
+
+    @BeforeEach
+    void start() {
+        old.start();
+        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(NOTHING)));
+        answers(okJson("{\"responseList\":[{\"statusCode\":200}]}"));
+    }
+
+    @AfterEach
+    void stop() {
+        if (running != null) {
+            running.close();
+        }
+        old.stop();
+    }
+
+    private String address() {
+        return "http://127.0.0.1:" + old.port() + "/eureka/";
+    }
+
+    private NodeBeside node() {
+        return node(address(), Map.of());
+    }
+
+    private NodeBeside node(String peers, Map<String, String> more) {
+        NodeBeside started = new NodeBeside("new", peers, more);
+        running = started;
+        return started;
+    }
+
+    private NodeBeside readyNode() {
+        NodeBeside node = node();
+        Eventually.until(node::isReady);
+        return node;
+    }
+
+    /** Starts a node with the instance o-1, which the server has received. */
+    private NodeBeside nodeWithInstance() {
+        NodeBeside node = readyNode();
+        node.register(instance("o-1"));
+        Eventually.until(() -> batches().size() == 1);
+        return node;
+    }
+
+    private void answers(ResponseDefinitionBuilder answer) {
+        old.stubFor(post(urlEqualTo(BATCH)).willReturn(answer));
+    }
+
+    private static void awaitLink(NodeBeside node, String state) {
+        Eventually.until(() -> node.peer().path("link").asText().equals(state));
+    }
+
+    private List<String> batches() {
+        return old.findAll(postRequestedFor(urlEqualTo(BATCH))).stream()
+                .map(request -> request.getBodyAsString())
+                .toList();
+    }
+
+    @Test
+    void a_registration_is_sent_with_exactly_the_headers_and_fields_of_eureka() throws Exception {
+        NodeBeside node = nodeWithInstance();
+
+        old.verify(postRequestedFor(urlEqualTo(BATCH))
+                .withHeader("Accept", equalTo("application/json"))
+                .withHeader("Content-Type", equalTo("application/json"))
+                .withHeader("Accept-Encoding", equalTo("gzip"))
+                .withHeader("DiscoveryIdentity-Name", equalTo("DefaultServer"))
+                .withHeader("DiscoveryIdentity-Version", equalTo("1.0"))
+                .withHeader("DiscoveryIdentity-Id", equalTo("127.0.0.1"))
+                .withoutHeader("x-netflix-discovery-replication")
+                .withoutHeader("Authorization"));
+        JsonNode item = new ObjectMapper()
+                .readTree(batches().get(0))
+                .path("replicationList")
+                .path(0);
+        assertThat(item.fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("appName", "id", "lastDirtyTimestamp", "status", "instanceInfo", "action");
+        assertThat(item.path("lastDirtyTimestamp").isNumber()).isTrue();
+        assertThat(item.path("instanceInfo").path("instanceId").asText()).isEqualTo("o-1");
+        assertThat(item.path("instanceInfo").path("dataCenterInfo").has("@class"))
+                .isTrue();
+        Eventually.until(() -> node.peer().at("/sent/bytesSent").asLong() > 0);
+        assertThat(node.peer().path("link").asText()).isEqualTo("UP");
+        assertThat(node.peer().at("/sent/items/Register").asInt()).isEqualTo(1);
+        assertThat(node.peer().at("/sent/bytesSent").asLong())
+                .isEqualTo(batches().get(0).length());
+    }
+
+    @Test
+    void the_node_has_read_the_server_before_it_is_ready() throws Exception {
+        String apps = Files.readString(Path.of("src/test/resources/fixtures/eureka/apps-json-200/response.http"));
+        String json = apps.substring(apps.indexOf('{'));
+        JsonNode first = new ObjectMapper()
+                .readTree(json)
+                .path("applications")
+                .path("application")
+                .path(0);
+        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(json).withFixedDelay(500)));
+        NodeBeside node = node();
+        node.send("GET", "/eureka/apps", "").expect(503);
+        assertThat(node.isReady()).isFalse();
+        Eventually.until(node::isReady);
+
+        String app = first.path("name").asText();
+        node.send("GET", "/eureka/apps/" + app, "").expect(200);
+        assertThat(node.send("GET", "/api/v1/applications/" + app, "").text()).contains("\"onlyThroughEureka\":true");
+        assertThat(node.eureka().path("onlyThroughEureka").asInt()).isPositive();
+        assertThat(batches()).isEmpty();
+    }
+
+    @Test
+    void a_node_becomes_ready_without_any_reachable_eureka_server() {
+        String gone = address();
+        old.stop();
+        NodeBeside node = node(gone, Map.of());
+        assertThat(node.isReady()).isFalse();
+        Eventually.until(node::isReady);
+        assertThat(node.peer().path("met").path("failure").asText()).isNotEmpty();
+    }
+
+    @Test
+    void a_malformed_copy_and_a_malformed_reply_are_ignored() {
+        NodeBeside node = nodeWithInstance();
+        answers(okJson(
+                "{\"responseList\":[{\"statusCode\":409,\"responseEntity\":{\"port\":{\"$\":70000},\"x\":[{}]}}]}"));
+        node.renew("o-1");
+        Eventually.until(() -> node.peer().at("/sent/counters/conflictsIgnored").asInt() == 1);
+        answers(okJson("{\"responseList\":[{"));
+        node.renew("o-1");
+        Eventually.until(
+                () -> node.peer().at("/sent/counters/unreadableReplies").asInt() == 1);
+        assertThat(node.told("o-1").path("hostName").asText()).isEqualTo("o-1.example");
+    }
+
+    @Test
+    void a_batch_is_repeated_after_503_and_after_a_broken_connection() {
+        NodeBeside node = readyNode();
+        answers(aResponse().withStatus(503));
+        node.register(instance("o-1"));
+        awaitLink(node, "CONGESTED");
+        answers(aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER));
+        awaitLink(node, "DOWN");
+        answers(okJson("{\"responseList\":[{\"statusCode\":200}]}"));
+        awaitLink(node, "UP");
+        assertThat(batches()).allMatch(batch -> batch.contains("\"action\":\"Register\""));
+    }
+
+    @Test
+    void the_last_changes_are_sent_when_the_node_stops() {
+        NodeBeside node = node(address(), Map.of("eureka-peers-delay", "5s"));
+        Eventually.until(node::isReady);
+        node.register(instance("o-1"));
+        node.close();
+        assertThat(batches()).hasSize(1).allMatch(batch -> batch.contains("\"action\":\"Register\""));
+    }
+
+    @Test
+    void a_redirect_is_reported_and_not_followed() {
+        NodeBeside node = readyNode();
+        answers(aResponse().withStatus(302).withHeader("Location", address() + "elsewhere"));
+        node.register(instance("o-1"));
+        Eventually.until(() -> node.peer().at("/sent/refusedBatches/302").asInt() == 1);
+        assertThat(node.peer().path("detail").asText()).contains("leads elsewhere");
+        assertThat(old.getAllServeEvents())
+                .noneMatch(event -> event.getRequest().getUrl().endsWith("elsewhere"));
+    }
+
+    @Test
+    void credentials_are_sent_to_the_server_and_appear_nowhere_else() {
+        NodeBeside node = node(address().replace("//", "//sam:s%40cret@"), Map.of());
+        Eventually.until(node::isReady);
+        node.register(instance("o-1"));
+        Eventually.until(() -> !batches().isEmpty());
+
+        old.verify(postRequestedFor(urlEqualTo(BATCH))
+                .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:s@cret"))));
+        String cluster = node.send("GET", "/api/v1/cluster", "").text();
+        assertThat(cluster).contains(address()).doesNotContain("cret").doesNotContain("sam");
+        assertThat(node.node.config().describe().toString())
+                .contains("http://***@127.0.0.1")
+                .doesNotContain("sam", "%40cret", "s@cret");
+    }
+
+    @Test
+    void credentials_can_come_from_a_file(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("credentials"), "sam:secret\n");
+        NodeBeside node = node(address(), Map.of("eureka-peers-credentials-file", file.toString()));
+        Eventually.until(node::isReady);
+        node.register(instance("o-1"));
+        Eventually.until(() -> !batches().isEmpty());
+        old.verify(postRequestedFor(urlEqualTo(BATCH))
+                .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:secret"))));
+    }
+
+    @Test
+    void servers_can_change_at_run_time_and_the_node_itself_is_ignored(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("peers"), "http://127.0.0.1:1/eureka/\n");
+        NodeBeside node = node("file:" + file, Map.of());
+        node.register(instance("o-1"));
+        Files.writeString(file, node.serviceUrl() + "\n" + address() + "\n");
+        Eventually.until(() -> !batches().isEmpty());
+
+        assertThat(batches().get(0)).contains("o-1");
+        Eventually.until(
+                () -> node.eureka().path("peers").findValuesAsText("link").equals(List.of("UP", "SELF")));
+        Files.writeString(file, node.serviceUrl() + "\n");
+        Eventually.until(() -> node.eureka().path("peers").size() == 1);
+        int before = batches().size();
+        node.register(instance("o-2"));
+        assertThat(node.has("o-2")).isTrue();
+        assertThat(batches()).hasSize(before);
+    }
+}

@@ -1,0 +1,119 @@
+package io.rollcall.server.protocol.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the alerts and the dashboard in {@code deploy}. */
+class DeployedQueriesTest {
+    private static final Path DEPLOY = Path.of("deploy");
+    private static final Path RULES = DEPLOY.resolve("prometheus-rules.yml");
+    private static final Path RULES_TEST = Path.of("src", "test", "resources", "prometheus-rules-test.yml");
+
+    /** A metric, with its selector if it has one. */
+    private static final Pattern METRIC = Pattern.compile("\\b((?:registry|jvm|process|eureka)_\\w+)(?:\\{([^}]*)})?");
+
+    private static final Pattern SELECTED = Pattern.compile("(\\w+)\\s*(?:=~|!~|!=|=)\\s*\"");
+    private static final Pattern GROUPED = Pattern.compile("\\b(?:by|on)\\s*\\(([^)]*)\\)");
+
+    /** Labels that Prometheus adds. */
+    private static final Set<String> ADDED = Set.of("instance", "job");
+
+    /** The metric of Prometheus itself that says whether a node answers. */
+    private static final String UP = "up{";
+
+    private static List<JsonNode> alerts() throws IOException {
+        List<JsonNode> alerts = new ArrayList<>();
+        new YAMLMapper().readTree(Files.readString(RULES)).at("/groups/0/rules").forEach(alerts::add);
+        return alerts;
+    }
+
+    private static List<String> queries() throws IOException {
+        List<String> queries = new ArrayList<>();
+        alerts().forEach(alert -> queries.add(alert.path("expr").asText()));
+        JsonText.read(Files.readString(DEPLOY.resolve("grafana-dashboard.json")))
+                .findValues("expr")
+                .forEach(query -> queries.add(query.asText()));
+        return queries;
+    }
+
+    /**
+     * Returns what a query names and no node has.
+     *
+     * @param scraped the labels of each scraped name
+     */
+    private static Set<String> missing(String query, Map<String, Set<String>> scraped) {
+        Set<String> missing = new HashSet<>();
+        Set<String> known = new HashSet<>(ADDED);
+        for (MatchResult use : METRIC.matcher(query).results().toList()) {
+            Set<String> labels = scraped.get(use.group(1));
+            if (labels == null) {
+                missing.add(use.group(1));
+                continue;
+            }
+            known.addAll(labels);
+            SELECTED.matcher(use.group(2) == null ? "" : use.group(2))
+                    .results()
+                    .map(selected -> selected.group(1))
+                    .filter(label -> !ADDED.contains(label) && !labels.contains(label))
+                    .forEach(missing::add);
+        }
+        GROUPED.matcher(query)
+                .results()
+                .flatMap(grouped -> List.of(grouped.group(1).split("\\s*,\\s*", -1)).stream())
+                .filter(label -> !known.contains(label))
+                .forEach(missing::add);
+        return missing;
+    }
+
+    @Test
+    @Timeout(120)
+    void each_query_names_metrics_and_labels_that_a_node_of_a_cluster_has(@TempDir Path folder) throws Exception {
+        List<String> queries = queries();
+        assertThat(queries)
+                .hasSizeGreaterThan(30)
+                .allMatch(query -> query.startsWith(UP) || METRIC.matcher(query).find());
+        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
+            cluster.use();
+            Eventually.asserted(() -> {
+                Map<String, Set<String>> scraped = cluster.labels();
+                assertThat(queries)
+                        .allSatisfy(query ->
+                                assertThat(missing(query, scraped)).as(query).isEmpty());
+            });
+            assertThat(missing("sum by (node) (registry_ready{zone=\"a\"}) + registry_none", cluster.labels()))
+                    .containsExactlyInAnyOrder("node", "zone", "registry_none");
+        }
+    }
+
+    @Test
+    void promtool_accepts_the_rules_and_their_tests() {
+        assertThat(Promtool.check(RULES, "check", "rules", RULES.toString())).contains("SUCCESS");
+        assertThat(Promtool.check(RULES_TEST, "test", "rules", RULES_TEST.toString()))
+                .contains("SUCCESS");
+    }
+
+    @Test
+    void each_alert_has_a_test() throws IOException {
+        String tests = Files.readString(RULES_TEST);
+
+        assertThat(alerts()).isNotEmpty().allSatisfy(alert -> assertThat(tests)
+                .contains("alertname: " + alert.path("alert").asText() + "\n"));
+    }
+}

@@ -1,0 +1,78 @@
+package io.rollcall.server.protocol.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.wire.PeerRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Nodes whose secret file begins with a byte order mark, in a cluster where some nodes still treat the mark as a part
+ * of the secret.
+ */
+class MarkedSecretTest {
+    private static final String SECRET = Sender.SECRET;
+
+    /** The same file as read by the first release. */
+    private static final ClusterSecret EARLIER = ClusterSecret.of("\uFEFF" + SECRET);
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private ClusterSecret marked() throws IOException {
+        return ClusterSecret.read(Files.writeString(folder.resolve("secret"), "\uFEFF" + SECRET + "\n"));
+    }
+
+    private static Receiver receiver(ClusterSecret secret) {
+        return new Receiver(secret, Map.of(), (kind, message) -> message);
+    }
+
+    private static void assertAnswered(ClusterSecret from, Receiver to) {
+        try (Sender sender = new Sender(from)) {
+            for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
+                assertThat(sender.send(Sender.at(to.port()), kind, "hi")).isInstanceOf(PeerReply.Answered.class);
+            }
+        }
+    }
+
+    @Test
+    void the_marked_secret_is_tried_after_the_clean_one_was_refused() throws IOException {
+        try (Receiver earlier = receiver(EARLIER)) {
+            assertAnswered(marked(), earlier);
+
+            assertThat(earlier.refused(PeerRefusal.SECRET)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void a_signature_with_the_marked_secret_is_accepted() throws IOException {
+        try (Receiver receiver = receiver(marked())) {
+            assertAnswered(EARLIER, receiver);
+
+            assertThat(receiver.refused(PeerRefusal.SECRET)).isZero();
+        }
+    }
+
+    @Test
+    void a_node_that_accepts_the_clean_secret_never_sees_the_marked_one() throws IOException {
+        try (Receiver clean = receiver(ClusterSecret.of(SECRET))) {
+            assertAnswered(marked(), clean);
+
+            assertThat(clean.refused(PeerRefusal.SECRET)).isZero();
+        }
+    }
+
+    @Test
+    void a_node_with_another_secret_refuses_both_forms() throws IOException {
+        try (Receiver stranger = receiver(ClusterSecret.of("f".repeat(32)));
+                Sender sender = new Sender(marked())) {
+            Sender.assertFailed(sender.send(stranger.port(), "hi"), "compare --cluster-secret-file");
+            assertThat(stranger.refused(PeerRefusal.SECRET)).isEqualTo(2);
+        }
+    }
+}

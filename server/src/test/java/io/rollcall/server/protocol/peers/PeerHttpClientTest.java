@@ -1,0 +1,150 @@
+package io.rollcall.server.protocol.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.client.WireMock;
+import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
+import com.github.tomakehurst.wiremock.http.Fault;
+import io.rollcall.client.loop.ThreadLoop;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.ServerSocket;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Requests to peers and Eureka servers, and what can be concluded from a missing answer. */
+class PeerHttpClientTest {
+    private static final Duration AMPLE = Duration.ofSeconds(30);
+
+    private final ThreadLoop loop = new ThreadLoop("http-client");
+    private final ExecutorService executor = Executors.newCachedThreadPool();
+    private final WireMockServer server =
+            new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
+
+    @AfterEach
+    void close() {
+        server.stop();
+        executor.shutdownNow();
+        loop.close();
+    }
+
+    private PeerHttpClient.Result post(int port, Duration within) {
+        CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
+        new PeerHttpClient(PeerHttpClient.settings(executor).build(), executor, loop)
+                .send(
+                        URI.create("http://127.0.0.1:" + port + "/"),
+                        Map.of(),
+                        new byte[0],
+                        within,
+                        1_000,
+                        result::complete);
+        return result.join();
+    }
+
+    /** OpenSSL closes the connection of a client that speaks plain HTTP. */
+    @Test
+    void a_port_that_may_want_https_is_named_as_such() {
+        server.stubFor(
+                WireMock.any(WireMock.anyUrl()).willReturn(WireMock.aResponse().withFault(Fault.EMPTY_RESPONSE)));
+        server.start();
+
+        assertThat(((PeerHttpClient.Failure) post(server.port(), AMPLE)).why())
+                .isEqualTo("no answer before it closed the connection: did it stop, or is it a port for https?");
+    }
+
+    private PeerHttpClient.Cause causeAt(int port, Duration within) {
+        return ((PeerHttpClient.Failure) post(port, within)).cause();
+    }
+
+    /** A proxy selector that records whether it was asked. */
+    private static final class Detour extends ProxySelector {
+        private final int port;
+        private volatile boolean asked;
+
+        Detour(int port) {
+            this.port = port;
+        }
+
+        @Override
+        public List<Proxy> select(URI uri) {
+            asked = true;
+            return List.of(new Proxy(Proxy.Type.HTTP, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        }
+
+        @Override
+        public void connectFailed(URI uri, SocketAddress address, IOException failure) {
+            asked = true;
+        }
+    }
+
+    @Test
+    void the_proxy_of_the_jvm_is_not_used() {
+        server.start();
+        server.stubFor(WireMock.any(WireMock.anyUrl()).willReturn(WireMock.ok()));
+        WireMockServer proxy =
+                new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
+        proxy.start();
+        ProxySelector before = ProxySelector.getDefault();
+        Detour detour = new Detour(proxy.port());
+        ProxySelector.setDefault(detour);
+        try {
+            assertThat(post(server.port(), AMPLE)).isInstanceOf(PeerHttpClient.Answer.class);
+        } finally {
+            ProxySelector.setDefault(before);
+            proxy.stop();
+        }
+        assertThat(detour.asked).isFalse();
+    }
+
+    @Test
+    void a_process_that_accepts_a_request_and_does_not_answer_is_late() throws IOException {
+        try (ServerSocket hanging = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            assertThat(causeAt(hanging.getLocalPort(), Duration.ofMillis(200))).isEqualTo(PeerHttpClient.Cause.LATE);
+        }
+    }
+
+    @Test
+    void a_closed_port_cuts_the_request() throws IOException {
+        ServerSocket closed = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        closed.close();
+
+        assertThat(causeAt(closed.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+    }
+
+    @Test
+    void a_process_that_ends_before_it_answers_cuts_the_request() throws IOException {
+        try (ServerSocket ending = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            var unused = executor.submit(() -> {
+                ending.accept().close();
+                return null;
+            });
+            assertThat(causeAt(ending.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+        }
+    }
+
+    @Test
+    void a_host_that_neither_accepts_nor_refuses_is_unreachable() {
+        assertThat(PeerHttpClient.cause(new HttpConnectTimeoutException("late")))
+                .isEqualTo(PeerHttpClient.Cause.UNREACHABLE);
+        ConnectException wrapped = new ConnectException("No route to host");
+        wrapped.initCause(new NoRouteToHostException());
+        assertThat(PeerHttpClient.cause(wrapped)).isEqualTo(PeerHttpClient.Cause.UNREACHABLE);
+        assertThat(PeerHttpClient.cause(new ConnectException("Connection refused")))
+                .isEqualTo(PeerHttpClient.Cause.CUT);
+    }
+}

@@ -1,0 +1,396 @@
+package io.rollcall.server.protocol.peers;
+
+import static io.rollcall.server.protocol.peers.Sender.assertFailed;
+import static io.rollcall.server.protocol.peers.Sender.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.wire.MalformedMessageException;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.interop.Wiretap;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpConnection;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A sender and a receiver over real HTTP. Some tests put a proxy between them that records or modifies the bytes. */
+class PeersOverHttpTest {
+    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final Sender sender = new Sender();
+    private @Nullable Receiver running;
+    private @Nullable Wiretap listening;
+
+    private Receiver receiver() {
+        if (running == null) {
+            running = new Receiver(this::echo);
+        }
+        return running;
+    }
+
+    /** Returns a connection to the receiver that the test can observe and modify. */
+    private Wiretap wire() {
+        if (listening == null) {
+            listening = new Wiretap(receiver().port());
+        }
+        return listening;
+    }
+
+    private byte[] echo(PeerRequest.Kind kind, byte[] message) throws MalformedMessageException {
+        String text = new String(message, StandardCharsets.UTF_8);
+        asked.add(kind.path() + " " + text);
+        if (text.equals("garbage")) {
+            throw new MalformedMessageException("this is\nno batch");
+        }
+        if (text.equals("fault")) {
+            throw new IllegalStateException("planted");
+        }
+        return bytes(kind.path() + " says " + text);
+    }
+
+    @AfterEach
+    void stop() {
+        sender.close();
+        if (listening != null) {
+            listening.close();
+        }
+        if (running != null) {
+            running.close();
+        }
+    }
+
+    /** Sends a request to the receiver, byte for byte. */
+    private HttpAnswer ask(String request) throws IOException {
+        return HttpConnection.exchange(receiver().port(), bytes(request));
+    }
+
+    /** Returns bytes that cannot be compressed. */
+    private static byte[] noise(int length) {
+        byte[] noise = new byte[length];
+        new Random(7).nextBytes(noise);
+        return noise;
+    }
+
+    private static void assertAnswered(PeerReply reply, String text) {
+        assertThat(reply).isInstanceOf(PeerReply.Answered.class);
+        assertThat(new String(((PeerReply.Answered) reply).answer(), StandardCharsets.UTF_8))
+                .isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @EnumSource(PeerRequest.Kind.class)
+    void a_message_is_answered(PeerRequest.Kind kind) {
+        PeerAddress peer = Sender.at(receiver().port());
+
+        assertAnswered(sender.send(peer, kind, "hi"), kind.path() + " says hi");
+        assertAnswered(sender.send(new PeerAddress(peer.address() + "/"), kind, ""), kind.path() + " says ");
+    }
+
+    @Test
+    void many_messages_at_once_share_one_hello() {
+        List<CompletableFuture<PeerReply>> replies = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            replies.add(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, bytes("m" + i)));
+        }
+
+        for (int i = 0; i < 100; i++) {
+            assertAnswered(Sender.await(replies.get(i)), "batch says m" + i);
+        }
+        assertThat(sender.told).hasValue(100);
+        assertThat(receiver().gate).isNotNull().satisfies(gate -> assertThat(gate.counters())
+                .containsEntry("peer-sessions-opened", 1L));
+    }
+
+    @Test
+    void one_small_message_each_way_a_second_stays_far_below_the_budget() {
+        PeerAddress peer = Sender.at(wire().port());
+        sender.send(peer, PeerRequest.Kind.BATCH, "hello first");
+        wire().heardThere();
+        wire().heardBack();
+
+        sender.send(peer, PeerRequest.Kind.BATCH, "x".repeat(100));
+
+        String there = wire().heardThere();
+        String back = wire().heardBack();
+        assertThat(there).startsWith("POST /replication/v1/batch HTTP/1.1\r\n");
+        assertThat(there).contains("X-Replication: true\r\n", "x-netflix-discovery-replication: true\r\n");
+        assertThat(there).contains("X-Rollcall-Node: " + Sender.SELF + "\r\n");
+        assertThat(2 * (there.length() + back.length()))
+                .as("bytes a second of a pair of nodes")
+                .isLessThan(2_000);
+    }
+
+    @Test
+    void long_messages_and_answers_are_compressed() {
+        String text = "statement of an instance; ".repeat(10_000);
+        PeerAddress peer = Sender.at(wire().port());
+
+        assertAnswered(sender.send(peer, PeerRequest.Kind.BATCH, text), "batch says " + text);
+
+        String there = wire().heardThere();
+        String back = wire().heardBack();
+        assertThat(there).contains("Content-Encoding: gzip");
+        assertThat(back).contains("Content-Encoding: gzip");
+        assertThat(there.length() + back.length()).isLessThan(20_000);
+    }
+
+    @Test
+    void incompressible_messages_are_sent_uncompressed() {
+        byte[] noise = noise(5_000);
+
+        Sender.await(sender.begin(Sender.at(wire().port()), PeerRequest.Kind.BATCH, noise));
+
+        assertThat(wire().heardThere()).doesNotContain("Content-Encoding");
+    }
+
+    @Test
+    void a_restarted_peer_gets_a_new_session_without_a_failed_request() {
+        int port = receiver().port();
+        assertAnswered(sender.send(port, "one"), "batch says one");
+        receiver().close();
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("port", String.valueOf(port)), this::echo);
+
+        // Requests in flight during the restart may be lost. Requests to the new node are not.
+        PeerReply reply = sender.send(port, "two");
+        if (reply instanceof PeerReply.Failed) {
+            reply = sender.send(port, "two");
+        }
+
+        assertAnswered(reply, "batch says two");
+        assertThat(receiver().refused(PeerRefusal.SESSION)).isEqualTo(1);
+    }
+
+    @Test
+    void the_message_distinguishes_a_wrong_secret_from_a_peer_that_is_down() {
+        running = new Receiver(ClusterSecret.of("another secret of the same length, or so"), Map.of(), this::echo);
+
+        assertFailed(sender.send(running.port(), "hi"), "does not accept our secret", "--cluster-secret-file");
+
+        assertThat(running.refused(PeerRefusal.SECRET)).isEqualTo(1);
+        assertThat(asked).isEmpty();
+        assertFailed(sender.send(1, "hi"), "cannot connect");
+    }
+
+    @Test
+    void the_secret_can_be_changed_node_by_node_without_an_interruption() {
+        String fresh = "fedcba9876543210fedcba9876543210";
+        String old = Sender.SECRET;
+        List<ClusterSecret> steps = List.of(
+                ClusterSecret.of(old),
+                ClusterSecret.of(old, fresh),
+                ClusterSecret.of(fresh, old),
+                ClusterSecret.of(fresh));
+        for (int step = 0; step < 3; step++) {
+            for (int from = step; from <= step + 1; from++) {
+                for (int to = step; to <= step + 1; to++) {
+                    try (Sender one = new Sender(steps.get(from));
+                            Receiver other = new Receiver(steps.get(to), Map.of(), this::echo)) {
+                        assertAnswered(one.send(other.port(), "hi"), "batch says hi");
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_node_without_a_cluster_refuses_peers() {
+        running = new Receiver(null, Map.of(), this::echo);
+
+        assertFailed(sender.send(running.port(), "hi"), "takes part in no cluster (403)");
+    }
+
+    @Test
+    void errors_of_the_receiver_are_reported_in_signed_answers() {
+        assertFailed(
+                sender.send(receiver().port(), "garbage"),
+                "cannot read what was sent (400)",
+                "It says: this is?no batch");
+        assertFailed(sender.send(receiver().port(), "fault"), "it failed (500)", "its log has the details");
+        assertAnswered(sender.send(receiver().port(), "and on"), "batch says and on");
+    }
+
+    @Test
+    void a_message_above_the_receivers_limit_is_refused_and_no_setting_lowers_that_limit() {
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.batch-kib", "16"), this::echo);
+        int limit = 8 << 20;
+
+        assertFailed(
+                sender.send(running.port(), "x".repeat(limit + 1)),
+                "too large for it (413)",
+                "more than " + limit + " bytes");
+        assertThat(asked).isEmpty();
+        assertAnswered(sender.send(running.port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
+    }
+
+    @Test
+    void an_uncompressed_message_above_the_receivers_limit_is_refused() {
+        byte[] noise = noise((8 << 20) + 1);
+
+        assertFailed(
+                Sender.await(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, noise)),
+                "too large for it (413)");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void an_answer_above_the_senders_limit_is_refused_compressed_or_not() {
+        byte[] noise = noise(Sender.MOST_ANSWER_BYTES + 1);
+        running = new Receiver((kind, message) -> kind == PeerRequest.Kind.PULL ? noise : new byte[noise.length]);
+        PeerAddress peer = Sender.at(running.port());
+
+        assertFailed(sender.send(peer, PeerRequest.Kind.PULL, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
+        assertFailed(sender.send(peer, PeerRequest.Kind.BATCH, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
+    }
+
+    @Test
+    void a_replayed_request_is_refused_and_has_no_effect() throws Exception {
+        assertAnswered(sender.send(wire().port(), "once"), "batch says once");
+        String heard = wire().heardThere();
+        String request = heard.substring(heard.indexOf("POST /replication/v1/batch"));
+
+        String again = ask(request).toString();
+
+        assertThat(again).startsWith("HTTP/1.1 401").contains("Rollcall-Peer error=\"number\"");
+        assertThat(asked).containsExactly("batch once");
+        assertThat(receiver().refused(PeerRefusal.NUMBER)).isEqualTo(1);
+
+        String hello = heard.substring(0, heard.indexOf("POST /replication/v1/batch"));
+        assertThat(ask(hello).toString()).startsWith("HTTP/1.1 401").doesNotContain("Authentication-Info");
+    }
+
+    @Test
+    void a_modified_request_is_refused_and_has_no_effect() {
+        wire().changeThere(text -> text.replace("pay a", "pay b"));
+
+        assertFailed(sender.send(wire().port(), "pay a"), "does something between change requests");
+
+        assertThat(asked).isEmpty();
+        assertThat(receiver().refused(PeerRefusal.SIGNATURE)).isEqualTo(1);
+    }
+
+    @Test
+    void a_request_moved_to_another_path_is_refused_and_has_no_effect() {
+        wire().changeThere(text -> text.replace("/replication/v1/batch", "/replication/v1/repair"));
+
+        assertFailed(sender.send(wire().port(), "hi"), "(401)");
+
+        assertThat(asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"batch says yes", "HTTP/1.1 200"})
+    void a_modified_answer_is_refused(String part) {
+        wire().changeBack(text -> text.replace(part, part.replace("yes", "no!").replace("200", "203")));
+
+        assertThat(sender.send(wire().port(), "yes")).isInstanceOf(PeerReply.Failed.class);
+    }
+
+    @Test
+    void the_answer_to_another_request_is_refused() {
+        assertAnswered(sender.send(wire().port(), "same"), "batch says same");
+        String first = wire().heardBack();
+        String answer = first.substring(first.lastIndexOf("HTTP/1.1 200"));
+        wire().changeBack(text -> answer);
+
+        assertFailed(sender.send(wire().port(), "same"), "not signed by the peer");
+    }
+
+    @Test
+    void a_replayed_answer_to_a_hello_opens_no_session() {
+        assertAnswered(sender.send(wire().port(), "hi"), "batch says hi");
+        String first = wire().heardBack();
+        String welcome = first.substring(0, first.indexOf("HTTP/1.1 200"));
+        try (Sender later = new Sender()) {
+            wire().changeBack(text -> welcome);
+
+            assertFailed(later.send(wire().port(), "hi"), "does not know the cluster's secret");
+        }
+    }
+
+    @Test
+    void the_secret_and_the_session_key_are_never_transmitted() {
+        sender.send(wire().port(), "hi");
+
+        String all = wire().heardThere() + wire().heardBack();
+        assertThat(all).doesNotContain(Sender.SECRET);
+        Matcher codes = Pattern.compile("[A-Za-z0-9_-]{43}").matcher(all);
+        assertThat(codes.results())
+                .as("four codes, none of them twice")
+                .hasSize(4)
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "POST /replication/v1/batch HTTP/1.1\r\nHost: b\r\nX-Replication: true\r\n"
+                        + "x-netflix-discovery-replication: true\r\nContent-Length: 2\r\n\r\nhi",
+                "POST /replication/v1/batch HTTP/1.1\r\nHost: b\r\nContent-Length: 0\r\n\r\n",
+                "POST /replication/v1/hello HTTP/1.1\r\nHost: b\r\nContent-Length: 0\r\n\r\n",
+                "GET /replication/v1/batch HTTP/1.1\r\nHost: b\r\n\r\n",
+                "GET /replication/v1/batch?format=json HTTP/1.1\r\nHost: b\r\nX-Replication: true\r\n\r\n",
+                "GET /replication HTTP/1.1\r\nHost: b\r\n\r\n",
+                "PUT /replication/v1/nothing HTTP/1.1\r\nHost: b\r\nContent-Length: 2\r\n\r\nhi",
+                "OPTIONS /replication/v1/batch HTTP/1.1\r\nHost: b\r\n\r\n"
+            })
+    void requests_without_valid_credentials_are_refused_and_counted(String request) throws Exception {
+        String answer = ask(request).toString();
+
+        assertThat(answer).startsWith("HTTP/1.1 401").contains("no credentials of a peer came with it");
+        assertThat(asked).isEmpty();
+        assertThat(receiver().refused(PeerRefusal.NO_CREDENTIALS)).isEqualTo(1);
+    }
+
+    @Test
+    void an_unauthenticated_request_is_refused_before_its_body_arrives() throws Exception {
+        String head = "POST /replication/v1/batch HTTP/1.1\r\nHost: b\r\nContent-Length: 8000000\r\n\r\n";
+
+        ask(head).expect(401);
+    }
+
+    @Test
+    void a_hello_with_a_body_is_refused() throws Exception {
+        for (String body :
+                List.of("Content-Length: 2\r\n\r\nhi", "Transfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n0\r\n\r\n")) {
+            ask("POST /replication/v1/hello HTTP/1.1\r\nHost: b\r\n" + body).expect(413);
+        }
+    }
+
+    @Test
+    void a_late_or_incomplete_body_has_no_effect() throws Exception {
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.body-time", "500ms"), this::echo);
+        assertAnswered(sender.send(wire().port(), "first"), "batch says first");
+        wire().heardThere();
+        // Reuses the sender's valid number in a request whose body is shorter than its declared length.
+        wire().changeThere(text -> text.replaceFirst("Content-Length: 6", "Content-Length: 9"));
+        assertThat(sender.send(wire().port(), "second")).isInstanceOf(PeerReply.Failed.class);
+
+        assertThat(asked).containsExactly("batch first");
+        wire().changeThere(text -> text);
+        assertAnswered(sender.send(wire().port(), "third"), "batch says third");
+    }
+
+    @Test
+    void an_invalid_address_is_reported_as_a_failure_and_not_thrown() {
+        for (String address :
+                List.of("", "nowhere", "http://", "http://a b", "ftp://127.0.0.1", "http://127.0.0.1:99999")) {
+            assertThat(sender.send(new PeerAddress(address), PeerRequest.Kind.BATCH, "hi"))
+                    .as(address)
+                    .isInstanceOf(PeerReply.Failed.class);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.InstanceBody;
+import org.junit.jupiter.api.AutoClose;
+
+/** Sends requests about a persistent instance to a node whose store commits at once. */
+abstract class PersistentInstanceRequests {
+    static final InstanceKey DB = new InstanceKey("DB", "db-1");
+    static final String EUREKA = "/eureka/apps/DB/db-1";
+    static final String NATIVE = "/api/v1/instances/DB/db-1";
+
+    @AutoClose
+    final SteeredNode node = new SteeredNode("persistent.applications=LEGACY-*, PAPER");
+
+    static Instance db() {
+        return SteeredNode.instance("DB", "db-1");
+    }
+
+    HttpAnswer register(Instance instance, String query) {
+        return node.post("/eureka/apps/" + instance.app() + query, InstanceBody.of(instance));
+    }
+
+    HttpAnswer put(String path, Instance instance, String... headers) {
+        return node.putJson(path, InstanceBody.of(instance), headers);
+    }
+
+    boolean isPersistent(String app, String id) {
+        return node.registry.entries().holds(new InstanceKey(app, id));
+    }
+
+    InstanceStatus status() {
+        return node.held(DB).status();
+    }
+}

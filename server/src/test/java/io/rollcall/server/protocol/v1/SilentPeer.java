@@ -1,0 +1,46 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.Version;
+import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.http.SteeredNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** A peer of a {@link SteeredNode} that registers instances with one message and then never answers. */
+public final class SilentPeer {
+    static final NodeId ID = new NodeId("silent", SteeredNode.START.toEpochMilli());
+
+    private SilentPeer() {}
+
+    /** Registers instances of the peer, and then advances the clock by {@code time}. */
+    public static void fallSilent(SteeredNode node, Duration time, String... ids) {
+        List<LaneItem.Write> writes = new ArrayList<>();
+        for (String id : ids) {
+            Instance instance = SteeredNode.instance("AWAY", id);
+            EncodedInstance stated = EncodedInstance.of(instance);
+            Version version = new Version(
+                    instance.lastDirtyTimestamp(), ID.incarnation(), false, 0, false, stated.contentHash(), ID);
+            Dot dot = new Dot(ID, writes.size() + 1L);
+            writes.add(new LaneItem.Write.Whole(new InstanceRecord(instance.key(), version, stated, null, dot)));
+        }
+        LaneItem.Summary.Progress alive = new LaneItem.Summary.Progress(ID, ids.length, 1);
+        node.replica
+                .protocol()
+                .receive(
+                        ID,
+                        new PeerRequest.Batch(List.of(
+                                new LaneItem.Push(0, ids.length, writes),
+                                new LaneItem.Summary(List.of(alive), new TreeMap<>(), List.of()))));
+        node.pass(Duration.ofSeconds(2));
+        node.replica.protocol().silenced(ID);
+        node.pass(time);
+    }
+}

@@ -1,0 +1,176 @@
+package io.rollcall.server.protocol.v1;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.testkit.Eventually;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * A watcher that stops reading does not affect others. It receives the current state when it reads again, and is
+ * disconnected if that takes too long.
+ */
+@Timeout(60)
+class SlowWatchersTest {
+    /** Exceeds the time that a slow machine needs for the changes after the watcher counts as slow. */
+    private static final Duration LAG = Duration.ofSeconds(10);
+
+    private static final int QUICK = 3;
+    /** A few dozen changes of this size fill all buffers of the system between two sockets. */
+    private static final String PADDING = "x".repeat(200_000);
+
+    private static final int MOST_ROUNDS = 200;
+    private static final Pattern ROUND = Pattern.compile("\"round\":\"(\\d+)\"");
+
+    private final SteeredNode node = new SteeredNode("limits.watcher-lag=" + LAG.toMillis() + "ms");
+    private final List<WatchReader> quick = new ArrayList<>();
+    private final Socket slow = new Socket();
+    private int round;
+
+    @BeforeEach
+    void watch() throws IOException {
+        for (int i = 0; i < QUICK; i++) {
+            quick.add(new WatchReader(node.port(), "").begun());
+        }
+        slow.setReceiveBufferSize(4_096);
+        slow.setSoTimeout(10_000);
+        slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
+        slow.getOutputStream()
+                .write("GET /api/v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        Eventually.until(() -> node.watches.watchers() == QUICK + 1);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        slow.close();
+        node.close();
+    }
+
+    /** Makes one change, and waits until all other watchers have received it. */
+    private void change() {
+        round++;
+        Instance fat = SteeredNode.instance("FAT", "fat-1");
+        node.register(fat.withMoreMetadata(Map.of("padding", PADDING, "round", "" + round))
+                .withLastDirtyTimestamp(fat.lastDirtyTimestamp() + round));
+        String told = "\"round\":\"" + round + "\"";
+        Awaitility.await("all other watchers receive change " + round)
+                .atMost(Duration.ofSeconds(10))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> quick.stream()
+                        .allMatch(reader ->
+                                reader.shown().getOrDefault("FAT/fat-1", "").contains(told)));
+    }
+
+    private void changeUntilMarked() {
+        while (node.watches.lagging(false) == 0 && round < MOST_ROUNDS) {
+            change();
+        }
+        assertThat(node.watches.lagging(false)).as("after %d changes", round).isEqualTo(1);
+    }
+
+    /** Lets the slow watcher read up to a change, and returns the changes that it received. */
+    private List<Integer> readUpTo(int last) throws IOException {
+        List<Integer> rounds = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        byte[] buffer = new byte[65_536];
+        while (rounds.isEmpty() || rounds.get(rounds.size() - 1) < last) {
+            int count = slow.getInputStream().read(buffer);
+            assertThat(count)
+                    .as("received %s before the connection ended", rounds)
+                    .isPositive();
+            text.append(new String(buffer, 0, count, StandardCharsets.UTF_8));
+            Matcher matcher = ROUND.matcher(text);
+            int read = 0;
+            while (matcher.find()) {
+                rounds.add(Integer.parseInt(matcher.group(1)));
+                read = matcher.end();
+            }
+            // The buffer may already contain the start of the next event.
+            text.delete(0, Math.max(read, text.length() - 20));
+        }
+        return rounds;
+    }
+
+    @Test
+    void a_watcher_that_resumes_reading_gets_the_latest_state_once_and_then_each_change() throws IOException {
+        changeUntilMarked();
+        // The system's buffers can grow and take the queued data. The watcher then counts as slow only after the queue
+        // has filled again.
+        for (int passed = 0; passed < 10 && round < MOST_ROUNDS; passed++) {
+            change();
+            if (node.watches.lagging(false) == 0) {
+                passed = -1;
+            }
+        }
+        assertThat(node.watches.lagging(false)).as("after %d changes", round).isEqualTo(1);
+        assertThat(node.watches.watchers()).isEqualTo(QUICK + 1);
+
+        List<Integer> rounds = readUpTo(round);
+
+        // The watcher receives the changes that were already sent, and the last one. Between them are at most those
+        // that the grown buffers took: no change comes twice, and some are skipped.
+        assertThat(rounds)
+                .isSorted()
+                .doesNotHaveDuplicates()
+                .hasSizeLessThan(round)
+                .endsWith(round);
+        assertThat(rounds.get(0)).isEqualTo(1);
+        Eventually.until(() -> node.watches.lagging(false) == 0);
+        change();
+        change();
+        assertThat(readUpTo(round)).containsExactly(round - 1, round);
+        assertThat(quick).allSatisfy(reader -> assertThat(reader.changes()).hasSize(round));
+    }
+
+    @Test
+    @Tag("waiting")
+    void a_watcher_that_never_reads_again_is_disconnected_and_delays_no_other_watcher() throws IOException {
+        changeUntilMarked();
+        long marked = System.nanoTime();
+        Awaitility.await("the slow watcher is disconnected")
+                .atMost(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofMillis(100))
+                .until(() -> {
+                    change();
+                    return node.watches.watchers() == QUICK;
+                });
+        Duration held = Duration.ofNanos(System.nanoTime() - marked);
+
+        assertThat(held).isBetween(LAG.minusMillis(500), LAG.plusSeconds(3));
+        assertThat(node.watches.lagging(false)).isZero();
+        assertThat(quick).allSatisfy(reader -> {
+            assertThat(reader.hasEnded()).isFalse();
+            assertThat(reader.changes()).hasSize(round);
+        });
+        // The watcher can still read the data that had arrived, and then the end of the stream.
+        byte[] buffer = new byte[65_536];
+        boolean ended = false;
+        while (!ended) {
+            try {
+                ended = slow.getInputStream().read(buffer) < 0;
+            } catch (IOException reset) {
+                ended = !(reset instanceof SocketTimeoutException);
+                assertThat(ended).isTrue();
+            }
+        }
+    }
+}

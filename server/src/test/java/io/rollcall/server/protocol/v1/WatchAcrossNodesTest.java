@@ -1,0 +1,396 @@
+package io.rollcall.server.protocol.v1;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Vips;
+import io.rollcall.raft.entry.Command;
+import io.rollcall.raft.entry.Expected;
+import io.rollcall.replication.MissedChanges;
+import io.rollcall.replication.ReaderPosition;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.watch.WatchToken;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests watches that continue at another node, which must send only the differences. */
+@Tag("waiting")
+class WatchAcrossNodesTest {
+    private static final int SEEDS = Integer.getInteger("walks", 2);
+
+    /** The number of random walks that have ended. */
+    private static int walks;
+    /** The number of reconnections that would lead to a wrong list if tokens did not contain the silent homes. */
+    private static int broughtBySilence;
+
+    private static final int MOST = 1_000;
+
+    @AutoClose
+    private final WatchMesh mesh = new WatchMesh(3);
+
+    private WatchReader watch(int node) {
+        return new WatchReader(mesh.nodes.get(node).port(), "").begun();
+    }
+
+    private WatchReader goOn(WatchReader reader, int node) {
+        reader.close();
+        return reader.goOn(mesh.nodes.get(node).port(), "").begun();
+    }
+
+    private Instance instance(String app, String id, int content) {
+        return SteeredNode.instance(app, id)
+                .withLease(new LeaseTerms(5, 20))
+                .withMoreMetadata(Map.of("content", "" + content))
+                .withVips(new Vips("vip-" + content % 2, null))
+                .withLastDirtyTimestamp(mesh.nowMillis());
+    }
+
+    private InstanceKey register(int node, String app, String id) {
+        InstanceKey key = mesh.nodes.get(node).register(instance(app, id, 1));
+        mesh.exchange();
+        return key;
+    }
+
+    private void assertShows(WatchReader reader, int node) {
+        Eventually.asserted(
+                () -> assertThat(reader.shown()).isEqualTo(mesh.shown(node, WatchAcrossNodesTest::everything)));
+    }
+
+    @Test
+    void another_node_sends_only_the_missed_changes() {
+        register(0, "SHOP", "shop-1");
+        InstanceKey two = register(1, "SHOP", "shop-2");
+        WatchReader reader = watch(0);
+        reader.close();
+        mesh.nodes.get(2).cancel(two);
+        register(1, "SHOP", "shop-3");
+
+        WatchReader back = goOn(reader, 2);
+
+        assertThat(back.events()).hasSize(1);
+        assertThat(back.changes()).containsExactlyInAnyOrder("DELETED SHOP/shop-2", "MODIFIED SHOP/shop-3 UP");
+        assertShows(back, 2);
+        assertThat(goOn(back, 1).changes()).isEmpty();
+    }
+
+    @Test
+    void an_instance_that_only_one_node_hides_is_sent_as_the_new_node_shows_it() {
+        register(0, "SHOP", "shop-0");
+        register(1, "SHOP", "shop-1");
+        mesh.eachSecond(() -> {
+            mesh.nodes.get(0).renew(key("shop-0"));
+            mesh.nodes.get(1).renew(key("shop-1"));
+        });
+        mesh.cut(1, true);
+        mesh.pass(Duration.ofSeconds(25));
+        WatchReader reader = watch(0);
+        assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
+
+        reader = goOn(reader, 1);
+        assertThat(reader.events().get(0).type()).isEqualTo("changes");
+        assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-1");
+        reader = goOn(reader, 2);
+        assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
+        mesh.cut(1, false);
+        mesh.pass(Duration.ofSeconds(3));
+        assertShows(reader, 2);
+        assertThat(reader.shown()).hasSize(2);
+    }
+
+    private static boolean everything(JsonNode instance) {
+        return !instance.isMissingNode();
+    }
+
+    private static InstanceKey key(String id) {
+        return new InstanceKey("SHOP", id);
+    }
+
+    @Test
+    void a_restarted_node_accepts_its_earlier_tokens() {
+        register(0, "SHOP", "shop-0");
+        register(1, "SHOP", "shop-1");
+        WatchReader reader = watch(0);
+        register(1, "SHOP", "shop-2");
+        mesh.restart(0);
+
+        WatchReader back = goOn(reader, 0);
+
+        assertThat(back.events().get(0).type()).isEqualTo("changes");
+        assertShows(back, 0);
+    }
+
+    @Test
+    void changes_that_were_lost_with_a_node_are_reverted_at_its_watchers() {
+        register(1, "SHOP", "shop-1");
+        mesh.cut(0, true);
+        register(0, "SHOP", "lost");
+        WatchReader reader = watch(0);
+        assertThat(reader.shown()).hasSize(2);
+        mesh.cut(0, false);
+        mesh.restart(0);
+
+        assertThat(goOn(reader, 1).shown()).containsOnlyKeys("SHOP/shop-1");
+        assertThat(goOn(reader, 0).shown()).containsOnlyKeys("SHOP/shop-1");
+    }
+
+    @Test
+    void a_watcher_that_is_ahead_of_its_new_node_waits_for_that_node() throws Exception {
+        register(0, "SHOP", "shop-0");
+        WatchReader reader = watch(0);
+        mesh.nodes.get(0).register(instance("SHOP", "shop-1", 1));
+        Eventually.until(() -> reader.shown().size() == 2);
+        reader.close();
+
+        WatchReader back = reader.goOn(mesh.nodes.get(1).port(), "");
+        Eventually.until(() -> back.comments() > 0);
+        mesh.exchange();
+        back.begun();
+
+        assertThat(back.events().get(0).type()).isEqualTo("changes");
+        assertThat(back.shown()).hasSize(2);
+    }
+
+    @Test
+    void draining_waits_for_the_watchers_of_all_nodes() throws Exception {
+        register(0, "SHOP", "shop-0");
+        List<WatchReader> all = List.of(watch(0), watch(1), watch(1), watch(2));
+        CompletableFuture<HttpAnswer> drained =
+                mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain", "");
+        Eventually.until(() -> all.get(0).shown().toString().contains("OUT_OF_SERVICE"));
+        // The change has reached only the first node.
+        assertThat(drained.isDone()).isFalse();
+        mesh.exchange();
+
+        JsonNode report = drained.get(10, TimeUnit.SECONDS).json();
+
+        assertThat(report.path("complete").asBoolean()).as(report.toString()).isTrue();
+        assertThat(report.path("watchers").asInt()).isEqualTo(4);
+        assertThat(report.path("nodes")).hasSize(3);
+        for (WatchReader reader : all) {
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(2))
+                    .until(() -> reader.shown().toString().contains("OUT_OF_SERVICE"));
+        }
+        mesh.cut(2, true);
+        report = mesh.nodes
+                .get(0)
+                .post("/api/v1/instances/SHOP/shop-0/drain?wait=1s", "")
+                .json();
+        assertThat(report.path("complete").asBoolean()).isFalse();
+        assertThat(report.at("/nodes/2/state").asText()).isEqualTo("UNANSWERED");
+    }
+
+    /** A single random walk may not contain this case, but all of them together must. */
+    @AfterAll
+    static void a_walk_contained_a_reconnection_after_a_silent_home() {
+        if (walks == SEEDS) {
+            assertThat(broughtBySilence).isPositive();
+        }
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, SEEDS);
+    }
+
+    /** Random operations, broken links, restarts and clock changes, with watchers that reconnect to any node. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void a_watcher_always_has_the_same_instances_as_its_node(long seed) {
+        new Walk(seed).run();
+    }
+
+    /**
+     * Whether the new node sends an instance that the watcher lacks only because the token names a home as silent at
+     * the previous node.
+     */
+    private boolean isBroughtBySilence(WatchReader reader, int node) {
+        ReaderPosition past = standing(reader.token());
+        ReaderPosition deaf =
+                new ReaderPosition(past.node(), past.unnamed(), past.writers(), new TreeSet<>(), past.retired());
+        Map<String, String> shown = mesh.shown(node, WatchAcrossNodesTest::everything);
+        boolean[] brought = {false};
+        mesh.nodes.get(node).replica.readSnapshot(moment -> {
+            if (moment.since(past, MOST) instanceof MissedChanges.These told
+                    && moment.since(deaf, MOST) instanceof MissedChanges.These without) {
+                brought[0] = told.keys().stream()
+                        .filter(key -> !without.keys().contains(key))
+                        .map(key -> key.app() + "/" + key.id())
+                        .anyMatch(name -> shown.containsKey(name)
+                                && !shown.get(name).equals(reader.shown().get(name)));
+            }
+        });
+        return brought[0];
+    }
+
+    private static ReaderPosition standing(String token) {
+        return WatchToken.read(token).orElseThrow().position();
+    }
+
+    private final class Walk {
+        private static final int STEPS = 120;
+
+        private final RandomGenerator random;
+        private final String seed;
+        private final Map<InstanceKey, Integer> alive = new HashMap<>();
+        private final List<Walker> walkers = new ArrayList<>();
+        private int content;
+        private final StringBuilder history = new StringBuilder();
+
+        Walk(long seed) {
+            this.random = new SplittableRandom(seed);
+            this.seed = "seed " + seed;
+        }
+
+        private final class Walker {
+            private final String filter;
+            private final Predicate<JsonNode> wanted;
+            private int node;
+            private boolean away;
+            private WatchReader reader;
+
+            Walker(String filter, Predicate<JsonNode> wanted) {
+                this.filter = filter;
+                this.wanted = wanted;
+                this.reader = new WatchReader(mesh.nodes.get(0).port(), "?" + filter).begun();
+            }
+
+            void move() {
+                if (!away) {
+                    reader.close();
+                    away = true;
+                    return;
+                }
+                node = random.nextInt(3);
+                if (isBroughtBySilence(reader, node)) {
+                    broughtBySilence++;
+                }
+                reader = reader.goOn(mesh.nodes.get(node).port(), filter).begun();
+                away = false;
+            }
+
+            void check() {
+                if (away) {
+                    return;
+                }
+                if (reader.hasEnded()) {
+                    away = true;
+                    move();
+                }
+                Awaitility.await("the watcher has the instances of its node")
+                        .atMost(Duration.ofSeconds(10))
+                        .pollDelay(Duration.ZERO)
+                        .pollInterval(Duration.ofMillis(20))
+                        .untilAsserted(() -> assertThat(reader.shown())
+                                .as("%s, filter '%s' at node %d after%s", seed, filter, node, history)
+                                .isEqualTo(mesh.shown(node, wanted)));
+            }
+        }
+
+        void run() {
+            walkers.add(new Walker("", WatchAcrossNodesTest::everything));
+            walkers.add(new Walker(
+                    "apps=A", instance -> instance.path("app").asText().equals("A")));
+            walkers.add(new Walker(
+                    "vips=vip-1",
+                    instance -> instance.path("vipAddress").asText().equals("vip-1")));
+            walkers.add(new Walker("", WatchAcrossNodesTest::everything));
+            mesh.eachSecond(this::renew);
+            for (int step = 0; step < STEPS; step++) {
+                step();
+                if (step % 4 == 0) {
+                    walkers.forEach(Walker::check);
+                }
+            }
+            walks++;
+        }
+
+        private void renew() {
+            if (mesh.nanos.get() / 1_000_000_000 % 5 == 0) {
+                alive.forEach((key, node) -> mesh.nodes.get(node).renew(key));
+            }
+        }
+
+        /**
+         * Isolates a node for longer than a lease, so that each side hides the instances of the other. Then all
+         * watchers change sides.
+         */
+        private void fallSilent() {
+            mesh.pass(Duration.ofSeconds(21 + random.nextInt(10)));
+            for (Walker walker : walkers) {
+                walker.move();
+                if (walker.away) {
+                    walker.move();
+                }
+            }
+        }
+
+        private void step() {
+            int node = random.nextInt(3);
+            InstanceKey key = new InstanceKey("" + (char) ('A' + random.nextInt(3)), "i-" + random.nextInt(4));
+            SteeredNode at = mesh.nodes.get(node);
+            int what = random.nextInt(100);
+            history.append(' ')
+                    .append(what)
+                    .append(':')
+                    .append(node)
+                    .append(':')
+                    .append(key);
+            if (what < 25) {
+                at.register(instance(key.app(), key.id(), ++content));
+                alive.put(key, node);
+            } else if (what < 35) {
+                at.cancel(key);
+                alive.remove(key);
+            } else if (what < 42) {
+                at.override(key, InstanceStatus.OUT_OF_SERVICE);
+            } else if (what < 46) {
+                at.clearOverride(key, InstanceStatus.UP);
+            } else if (what < 52) {
+                var unused = mesh.store.propose(
+                        Command.register(instance(key.app(), key.id(), ++content), Expected.ANYTHING));
+            } else if (what < 56) {
+                var unused = mesh.store.propose(new Command.Cancel(key, Expected.ANYTHING));
+            } else if (what < 60) {
+                at.replica.note(key, random.nextBoolean() ? InstanceStatus.DOWN : InstanceStatus.UP);
+            } else if (what < 64) {
+                mesh.cut(node, random.nextBoolean());
+            } else if (what < 71) {
+                mesh.cut(node, true);
+                fallSilent();
+            } else if (what < 73) {
+                mesh.restart(node);
+            } else if (what < 82) {
+                mesh.pass(Duration.ofSeconds(1 + random.nextInt(25)));
+            } else if (what < 84) {
+                mesh.pass(Duration.ofMinutes(5 + random.nextInt(12)));
+            } else {
+                walkers.get(random.nextInt(walkers.size())).move();
+            }
+            mesh.nanos.addAndGet(3_000_000);
+            mesh.exchange();
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.rollcall.server.protocol.v1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.replication.BatchResult;
+import io.rollcall.replication.OwnWrite;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.wire.Cursor;
+import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.persistent.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Nodes with real sockets. The test replicates between them, breaks links, advances the clock and restarts nodes. */
+final class WatchMesh implements AutoCloseable {
+    private static final int PART_BYTES = 20_000;
+
+    final List<SteeredNode> nodes = new ArrayList<>();
+    final AtomicLong nanos = new AtomicLong();
+    final MemoryStore store = new MemoryStore("mesh", () -> SteeredNode.START.plusNanos(nanos.get()));
+    private final List<ConcurrentLinkedQueue<OwnWrite>> written = new ArrayList<>();
+    private final Set<Integer> cut = new HashSet<>();
+    private Runnable eachSecond = () -> {};
+
+    WatchMesh(int count) {
+        for (int i = 0; i < count; i++) {
+            written.add(new ConcurrentLinkedQueue<>());
+            nodes.add(made(i));
+        }
+        exchange();
+    }
+
+    private SteeredNode made(int index) {
+        NodeId id = new NodeId("n" + index, SteeredNode.START.toEpochMilli() + nanos.get() / 1_000_000);
+        SteeredNode node = SteeredNode.sharing(id, nanos, store);
+        ConcurrentLinkedQueue<OwnWrite> queue = new ConcurrentLinkedQueue<>();
+        written.set(index, queue);
+        node.replica.protocol().onWrite(queue::add);
+        node.others = (told, whenAll) -> {
+            TreeMap<String, Optional<PeerAnswer.Watching>> said = new TreeMap<>();
+            for (int other = 0; other < nodes.size(); other++) {
+                if (other != index) {
+                    SteeredNode asked = nodes.get(other);
+                    said.put(
+                            asked.replica.self().name(),
+                            linked(index, other) ? Optional.of(asked.drains.watching(told)) : Optional.empty());
+                }
+            }
+            whenAll.accept(said);
+        };
+        return node;
+    }
+
+    void eachSecond(Runnable task) {
+        eachSecond = task;
+    }
+
+    long nowMillis() {
+        return SteeredNode.START.toEpochMilli() + nanos.get() / 1_000_000;
+    }
+
+    /** Isolates a node from the others, or reconnects it. */
+    void cut(int node, boolean off) {
+        if (off) {
+            cut.add(node);
+        } else {
+            cut.remove(node);
+        }
+    }
+
+    private boolean linked(int from, int to) {
+        return from != to && !cut.contains(from) && !cut.contains(to);
+    }
+
+    /**
+     * Stops a node, whose unsent changes are lost, and starts an empty node with the same name, which copies the state
+     * of another one.
+     */
+    void restart(int index) {
+        nodes.get(index).close();
+        nanos.addAndGet(1_000_000);
+        SteeredNode node = made(index);
+        nodes.set(index, node);
+        node.state.mayBeRead(false);
+        node.replica.synced(false);
+        for (int other = 0; other < nodes.size(); other++) {
+            if (linked(index, other)) {
+                pull(node.replica, nodes.get(other).replica);
+                break;
+            }
+        }
+        node.replica.synced(true);
+        node.state.mayBeRead(true);
+    }
+
+    void pass(Duration duration) {
+        long until = nanos.get() + duration.toNanos();
+        while (nanos.get() < until) {
+            nanos.addAndGet(200_000_000);
+            nodes.forEach(node -> node.replica.tick());
+            if (nanos.get() / 200_000_000 % 5 == 0) {
+                eachSecond.run();
+                summaries();
+            }
+            exchange();
+        }
+    }
+
+    private void summaries() {
+        for (int from = 0; from < nodes.size(); from++) {
+            Replica sender = nodes.get(from).replica;
+            sender.protocol().countBeat();
+            exchange();
+            LaneItem summary = sender.protocol().summary();
+            for (int to = 0; to < nodes.size(); to++) {
+                if (linked(from, to)) {
+                    receive(to, sender, List.of(summary));
+                }
+            }
+        }
+    }
+
+    private void receive(int to, Replica sender, List<LaneItem> items) {
+        Replica receiver = nodes.get(to).replica;
+        BatchResult received = receiver.protocol().receive(sender.self(), new PeerRequest.Batch(items));
+        if (received.gap() || !received.lacking().reached().isEmpty()) {
+            pull(receiver, sender);
+        }
+    }
+
+    /** Sends all changes to the reachable nodes until none is left. */
+    void exchange() {
+        boolean more = true;
+        while (more) {
+            more = false;
+            for (int from = 0; from < nodes.size(); from++) {
+                List<LaneItem.Write> writes = new ArrayList<>();
+                long first = 0;
+                long last = 0;
+                for (OwnWrite next = written.get(from).poll();
+                        next != null;
+                        next = written.get(from).poll()) {
+                    writes.add(new LaneItem.Write.Whole(next.record()));
+                    first = first == 0 ? next.record().dot().seq() : first;
+                    last = next.record().dot().seq();
+                }
+                if (writes.isEmpty()) {
+                    continue;
+                }
+                more = true;
+                for (int to = 0; to < nodes.size(); to++) {
+                    if (linked(from, to)) {
+                        receive(to, nodes.get(from).replica, List.of(new LaneItem.Push(first - 1, last, writes)));
+                    }
+                }
+            }
+        }
+    }
+
+    private static void pull(Replica asker, Replica asked) {
+        Vector seen = asker.protocol().vector();
+        @Nullable Cursor after = null;
+        @Nullable Vector start = null;
+        boolean whole = false;
+        do {
+            PeerAnswer.Part part = asked.protocol().part(new PeerRequest.Pull(seen, whole, after), PART_BYTES);
+            whole |= part.whole();
+            start = start == null ? part.upTo() : start.least(part.upTo());
+            asker.protocol().adopt(part, after == null ? new Cursor(0, null) : after, start, part.next() == null);
+            after = part.next();
+        } while (after != null);
+    }
+
+    /** The instances that a node serves and that pass the filter. */
+    Map<String, String> shown(int index, Predicate<JsonNode> filter) {
+        JsonNode all = nodes.get(index).json("/eureka/apps");
+        Map<String, String> shown = new TreeMap<>();
+        for (JsonNode instance : all.findParents("instanceId")) {
+            if (filter.test(instance)) {
+                shown.put(WatchReader.name(instance), WatchReader.state(instance));
+            }
+        }
+        return shown;
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(SteeredNode::close);
+    }
+}

@@ -1,0 +1,63 @@
+package io.rollcall.server.protocol.v1.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.persistent.MemoryStore.Fault;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EntryRestorerTest {
+    private static final Instance INSTANCE = SteeredNode.instance("DB", "db-1");
+
+    private static BackupEntry entry(InstanceStatus override) {
+        Registration registration = new Registration(override, 0, 0, 0, 0, 0, ActionType.ADDED, false);
+        return new BackupEntry(new RegisteredInstance(INSTANCE, registration), 0);
+    }
+
+    private static RestoreReport restore(SteeredNode node, BackupEntry entry) {
+        return new EntryRestorer(node.registry).restore(List.of(entry)).join();
+    }
+
+    @Test
+    void an_entry_whose_answers_are_lost_is_restored_by_the_same_request_and_never_up_before_its_override() {
+        BackupEntry entry = entry(InstanceStatus.OUT_OF_SERVICE);
+        try (SteeredNode node = new SteeredNode()) {
+            node.store.simulate(Fault.UNANSWERED);
+            assertThat(restore(node, entry).failure()).isPresent();
+            assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+            node.store.simulate(Fault.NONE);
+            assertThat(restore(node, entry)).isEqualTo(new RestoreReport(1, List.of(), Optional.empty()));
+
+            PersistentEntry stored = node.store.copy().entries().get(0);
+            assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
+            assertThat(stored.override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+            assertThat(restore(node, entry).restored()).isEqualTo(1);
+            assertThat(node.store.copy().seq()).isEqualTo(stored.version());
+        }
+    }
+
+    @Test
+    void an_entry_that_somebody_else_has_registered_meanwhile_stays() {
+        try (SteeredNode node = new SteeredNode()) {
+            node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
+
+            RestoreReport report = restore(node, entry(InstanceStatus.UNKNOWN));
+
+            assertThat(report.restored()).isZero();
+            assertThat(report.left())
+                    .singleElement()
+                    .extracting(RestoreReport.Left::key)
+                    .isEqualTo(INSTANCE.key());
+            assertThat(node.held(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
+        }
+    }
+}

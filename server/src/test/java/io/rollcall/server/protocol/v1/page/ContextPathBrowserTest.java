@@ -1,0 +1,66 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.platform.http.route.Nginx;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+
+/** Tests the page below {@code http.context-path}, opened without the last slash. */
+class ContextPathBrowserTest extends HeadlessBrowserTest {
+    private static SteeredNode secured(Path folder, String origin) {
+        return new SteeredNode(
+                "http.context-path=/registry",
+                "browser.origins=" + origin,
+                "access.file=" + new AccessList(folder).add("ops", "admin").path());
+    }
+
+    private static void assertPageWorks(SteeredNode secured, String origin) {
+        InstanceKey order = secured.register("ORDERS", "o-1");
+        open(origin.replace("//", "//ops:" + AccessList.secret("ops") + "@") + "/registry");
+        open(origin + "/registry#filter=o-1");
+
+        assertThat(browser.getCurrentUrl()).isEqualTo(origin + "/registry/#filter=o-1");
+        assertThat(rows()).containsExactly("o-1");
+        assertThat(browser.findElement(By.linkText("API description")).getDomProperty("href"))
+                .isEqualTo(origin + "/registry/openapi.json");
+
+        click("[aria-label='Drain o-1']");
+        await(() -> secured.held(order).status() == InstanceStatus.OUT_OF_SERVICE);
+
+        click("#logout");
+        await(() -> browser.findElements(By.id("logout")).isEmpty());
+        browser.get(origin + "/registry/");
+        assertThat(browser.findElements(By.id("registry"))).isEmpty();
+    }
+
+    @Test
+    void the_page_works_at_the_node(@TempDir Path folder) {
+        try (SteeredNode secured = secured(folder, "")) {
+            assertPageWorks(secured, secured.url());
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // nginx only needs to run
+    void the_page_works_behind_nginx(@TempDir Path folder) throws IOException {
+        int port = Ports.free();
+        String origin = "https://127.0.0.1:" + port;
+        // The certificate is self-signed.
+        browser.executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
+        try (SteeredNode secured = secured(folder, origin);
+                Nginx nginx = new Nginx(folder, TestIdentity.create(folder, "proxy"), port, secured.port())) {
+            assertPageWorks(secured, origin);
+        }
+    }
+}

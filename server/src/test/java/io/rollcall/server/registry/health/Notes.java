@@ -1,0 +1,41 @@
+package io.rollcall.server.registry.health;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Stored verdicts, shared by all nodes of a test. */
+final class Notes implements VerdictStore {
+    private final Map<InstanceKey, InstanceStatus> held = new HashMap<>();
+    /** All published verdicts, in order. */
+    final List<String> published = new ArrayList<>();
+
+    /** Whether publishing fails. */
+    boolean failing;
+
+    @Override
+    public @Nullable InstanceStatus get(InstanceKey key) {
+        return held.get(key);
+    }
+
+    @Override
+    public void put(InstanceKey key, @Nullable InstanceStatus verdict) {
+        if (failing) {
+            throw new IllegalStateException("planted");
+        }
+        published.add(key.id() + " " + verdict);
+        set(key, verdict);
+    }
+
+    void set(InstanceKey key, @Nullable InstanceStatus verdict) {
+        if (verdict == null) {
+            held.remove(key);
+        } else {
+            held.put(key, verdict);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.rollcall.server.registry.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.testkit.ManualLoop;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InstanceHistoryTest {
+    private static final int MOST = 1_000;
+
+    private final ManualLoop time = new ManualLoop();
+    private final InstanceHistory history = new InstanceHistory(time, (long) MOST * InstanceHistory.BYTES_PER_EVENT);
+
+    private void add(String id, EventType... types) {
+        for (EventType type : types) {
+            history.add(new InstanceKey("SHOP", id), type, "has " + type);
+        }
+    }
+
+    private List<EventType> of(String id) {
+        return history.of(new InstanceKey("SHOP", id)).stream()
+                .map(InstanceEvent::type)
+                .toList();
+    }
+
+    @Test
+    void a_storm_removes_neither_decisions_nor_the_newest_reasons_why_instances_are_gone() {
+        add("set", EventType.REGISTERED, EventType.STATUS_SET);
+        add("cancelled", EventType.REGISTERED, EventType.CANCELLED);
+        add("expired", EventType.REGISTERED, EventType.EXPIRED);
+        add("listed", EventType.REGISTERED);
+        for (int i = 0; i < 5 * MOST; i++) {
+            add("r" + i, EventType.REGISTERED);
+        }
+
+        assertThat(history.size()).isEqualTo(MOST);
+        assertThat(of("listed")).isEmpty();
+        assertThat(of("expired")).containsExactly(EventType.REGISTERED, EventType.EXPIRED);
+        for (int i = 0; i < 5 * MOST; i++) {
+            add("e" + i, EventType.EXPIRED);
+        }
+
+        assertThat(history.size()).isEqualTo(MOST);
+        assertThat(of("expired")).isEmpty();
+        assertThat(of("e" + (5 * MOST - 1))).containsExactly(EventType.EXPIRED);
+        assertThat(of("cancelled")).containsExactly(EventType.REGISTERED, EventType.CANCELLED);
+        assertThat(of("set")).containsExactly(EventType.REGISTERED, EventType.STATUS_SET);
+    }
+
+    private List<String> comingsAndGoings(String app) {
+        return history.comingsAndGoings(app).stream()
+                .map(each -> each.key().id() + " " + each.event().type())
+                .toList();
+    }
+
+    @Test
+    void an_application_has_its_newest_comings_and_goings_in_the_order_of_time() {
+        for (int i = 0; i < 100; i++) {
+            add("s" + i, EventType.REGISTERED, EventType.CHANGED);
+            time.advance(Duration.ofSeconds(1));
+        }
+        add("s0", EventType.MOVED, EventType.EXPIRED);
+        history.add(new InstanceKey("CART", "c"), EventType.REGISTERED, "registered");
+
+        assertThat(comingsAndGoings("SHOP"))
+                .hasSize(50)
+                .startsWith("s51 REGISTERED")
+                .endsWith("s99 REGISTERED", "s0 EXPIRED");
+        assertThat(comingsAndGoings("CART")).containsExactly("c REGISTERED");
+    }
+
+    @Test
+    void events_of_one_millisecond_keep_the_order_of_their_writes() {
+        NodeId writer = new NodeId("a", 1);
+        history.add(new InstanceKey("SHOP", "s1"), EventType.REGISTERED, "", new Dot(writer, 1));
+        history.add(new InstanceKey("SHOP", "s2"), EventType.REGISTERED, "", new Dot(writer, 2));
+        history.add(new InstanceKey("SHOP", "s1"), EventType.CANCELLED, "", new Dot(writer, 3));
+
+        assertThat(comingsAndGoings("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
+    }
+
+    @Test
+    void the_index_of_applications_is_bounded() {
+        for (int i = 0; i <= MOST / 10; i++) {
+            history.add(new InstanceKey("A" + i, "one"), EventType.REGISTERED, "registered");
+        }
+
+        assertThat(comingsAndGoings("A0")).isEmpty();
+        assertThat(comingsAndGoings("A1")).containsExactly("one REGISTERED");
+    }
+
+    @Test
+    void one_instance_that_never_rests_keeps_few_events_and_the_last_decision() {
+        add("s-1", EventType.STATUS_SET);
+        for (int i = 0; i < 100; i++) {
+            add("s-1", EventType.REGISTERED, EventType.EXPIRED);
+        }
+
+        assertThat(of("s-1")).hasSize(16).startsWith(EventType.STATUS_SET).endsWith(EventType.EXPIRED);
+        for (int i = 0; i < 100; i++) {
+            add("s-2", EventType.STATUS_SET);
+        }
+        add("s-2", EventType.EXPIRED);
+        assertThat(of("s-2")).hasSize(16).endsWith(EventType.EXPIRED);
+    }
+
+    @Test
+    void an_instance_is_forgotten_a_day_after_its_end_and_not_while_it_is_registered() {
+        add("gone", EventType.REGISTERED, EventType.CANCELLED);
+        add("listed", EventType.REGISTERED);
+        time.advance(InstanceHistory.KEPT);
+        List<EventType> before = of("gone");
+        time.advance(InstanceHistory.KEPT);
+
+        assertThat(before).hasSize(2);
+        assertThat(of("gone")).isEmpty();
+        assertThat(of("listed")).hasSize(1);
+        assertThat(history.size()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,196 @@
+package io.rollcall.server.registry.persistent;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.raft.GroupView;
+import io.rollcall.raft.Member;
+import io.rollcall.raft.MembershipResult;
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.raft.StoreStatus;
+import io.rollcall.raft.StoreStatus.Counts;
+import io.rollcall.raft.StoreStatus.Disk;
+import io.rollcall.raft.StoreStatus.Role;
+import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.entry.AppliedListener;
+import io.rollcall.raft.entry.Batch;
+import io.rollcall.raft.entry.BatchId;
+import io.rollcall.raft.entry.Command;
+import io.rollcall.raft.entry.EntryTable;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.entry.StoreCopy;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A store in memory, without engine, disk or threads. It uses the same table as the durable store, answers at once, and
+ * simulates faults such as a missing quorum or a full disk.
+ */
+public final class MemoryStore implements PersistentStore {
+    private static final CompletableFuture<MembershipResult> ONE_MEMBER =
+            CompletableFuture.completedFuture(new MembershipResult.Refused("a store in memory has one member"));
+
+    private final String self;
+    private final InstantSource clock;
+    private final EntryTable table = new EntryTable();
+    private final AtomicLong proposed = new AtomicLong();
+    /** Commands that another member has committed and this one has not applied yet. */
+    private final Queue<Command> committedElsewhere = new ConcurrentLinkedQueue<>();
+
+    private volatile Fault fault = Fault.NONE;
+    private volatile CompletableFuture<Void> answersFrom = CompletableFuture.completedFuture(null);
+
+    public MemoryStore(String self, InstantSource clock) {
+        this.self = self;
+        this.clock = clock;
+    }
+
+    /** A simulated fault. */
+    public enum Fault {
+        NONE,
+        NO_QUORUM,
+        /** A majority is connected, but this member knows no leader. */
+        NO_LEADER,
+        /** Commits the command but gives no answer. */
+        UNANSWERED,
+        DISK_FULL,
+        CLOSED
+    }
+
+    public void simulate(Fault next) {
+        fault = next;
+    }
+
+    /** Answers no command before the returned future is complete. */
+    public CompletableFuture<Void> holdAnswers() {
+        CompletableFuture<Void> until = new CompletableFuture<>();
+        answersFrom = until;
+        return until;
+    }
+
+    @Override
+    public CompletableFuture<ProposeResult> propose(Command command) {
+        proposed.incrementAndGet();
+        return answersFrom.thenApply(now -> answer(command));
+    }
+
+    private ProposeResult answer(Command command) {
+        Optional<String> refusal = command.refusal();
+        if (refusal.isPresent()) {
+            return new ProposeResult.Refused(refusal.get());
+        }
+        return switch (fault) {
+            case NO_QUORUM, NO_LEADER ->
+                new ProposeResult.NoQuorum("simulated loss of the quorum", ProposeResult.Fate.NEVER_SENT);
+            case DISK_FULL -> new ProposeResult.DiskFull("simulated full disk");
+            case CLOSED -> new ProposeResult.Refused("the store of the persistent entries is closed");
+            case UNANSWERED -> {
+                committed(command);
+                yield new ProposeResult.NoQuorum("simulated loss of the answer", ProposeResult.Fate.UNKNOWN);
+            }
+            case NONE -> committed(command);
+        };
+    }
+
+    /** Simulates a commit by another member. This store applies it before its next command or barrier. */
+    public void commitElsewhere(Command command) {
+        committedElsewhere.add(command);
+    }
+
+    private void catchUp() {
+        for (Command command = committedElsewhere.poll(); command != null; command = committedElsewhere.poll()) {
+            table.apply(new Batch(BatchId.NONE, clock.millis(), List.of(command)));
+        }
+    }
+
+    private ProposeResult committed(Command command) {
+        catchUp();
+        return table.apply(new Batch(BatchId.NONE, clock.millis(), List.of(command)))
+                .get(0);
+    }
+
+    @Override
+    public @Nullable PersistentEntry get(InstanceKey key) {
+        return table.get(key);
+    }
+
+    @Override
+    public StoreCopy copy() {
+        return table.copy();
+    }
+
+    @Override
+    public CompletableFuture<ProposeResult> barrier() {
+        if (fault == Fault.NONE) {
+            catchUp();
+        }
+        return CompletableFuture.completedFuture(
+                switch (fault) {
+                    case NONE, DISK_FULL -> new ProposeResult.Committed(0, table.seq());
+                    case NO_QUORUM, NO_LEADER, UNANSWERED ->
+                        new ProposeResult.NoQuorum("simulated loss of the quorum", ProposeResult.Fate.NEVER_SENT);
+                    case CLOSED -> new ProposeResult.Refused("the store of the persistent entries is closed");
+                });
+    }
+
+    @Override
+    public void listen(AppliedListener listener) {
+        table.listen(listener);
+    }
+
+    @Override
+    public Optional<List<InstanceKey>> since(long seq) {
+        return table.since(seq);
+    }
+
+    @Override
+    public CompletableFuture<Long> snapshot() {
+        return CompletableFuture.completedFuture(table.seq());
+    }
+
+    @Override
+    public StoreStatus status() {
+        return new StoreStatus(
+                fault == Fault.CLOSED ? State.CLOSED : State.RUNNING,
+                "",
+                self,
+                fault == Fault.NONE ? Role.LEADER : Role.FOLLOWER,
+                1,
+                fault == Fault.NONE ? self : null,
+                List.of(),
+                fault == Fault.NONE || fault == Fault.NO_LEADER,
+                table.seq(),
+                table.size(),
+                table.seq() == 0 ? -1 : table.seq(),
+                table.seq() == 0 ? -1 : table.seq(),
+                -1,
+                new Disk(-1, 0, 0),
+                new Counts(proposed.get(), proposed.get(), 0, 0, 0, 0, 0),
+                GroupView.ALONE);
+    }
+
+    @Override
+    public CompletableFuture<MembershipResult> add(Member member) {
+        return ONE_MEMBER;
+    }
+
+    @Override
+    public CompletableFuture<MembershipResult> remove(String memberId) {
+        return ONE_MEMBER;
+    }
+
+    @Override
+    public CompletableFuture<MembershipResult> transfer(String memberId) {
+        return ONE_MEMBER;
+    }
+
+    @Override
+    public void close() {
+        fault = Fault.CLOSED;
+    }
+}

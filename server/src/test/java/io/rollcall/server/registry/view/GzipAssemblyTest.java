@@ -1,0 +1,183 @@
+package io.rollcall.server.registry.view;
+
+import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
+import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
+import static io.rollcall.server.registry.view.ViewFixtures.fill;
+import static io.rollcall.server.registry.view.ViewFixtures.gone;
+import static io.rollcall.server.registry.view.ViewFixtures.plain;
+import static io.rollcall.server.registry.view.ViewFixtures.reader;
+import static io.rollcall.server.registry.view.ViewFixtures.run;
+import static io.rollcall.server.registry.view.ViewFixtures.seeded;
+import static io.rollcall.server.registry.view.ViewFixtures.shown;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.format.Deflated;
+import io.rollcall.server.registry.format.WholeDocuments;
+import io.rollcall.server.registry.health.OddServer;
+import io.rollcall.testkit.Gzip;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks with several other gzip implementations that separately compressed parts form one valid member. */
+class GzipAssemblyTest {
+    @TempDir
+    Path directory = Path.of("");
+
+    private static byte[] piece(RandomGenerator random) {
+        byte[] plain = new byte[random.nextInt(random.nextInt(8) == 0 ? 60_000 : 400)];
+        if (random.nextBoolean()) {
+            random.nextBytes(plain);
+        } else {
+            Arrays.fill(plain, (byte) ('a' + random.nextInt(26)));
+        }
+        return plain;
+    }
+
+    @Test
+    void separately_compressed_parts_decompress_to_one_text() {
+        for (long seed = 1; seed <= 300; seed++) {
+            RandomGenerator random = seeded(seed);
+            ByteArrayOutputStream expected = new ByteArrayOutputStream();
+            List<Deflated> whole = new ArrayList<>();
+            byte[] before = {};
+            for (int i = random.nextInt(12); i > 0; i--) {
+                byte[] plain = piece(random);
+                expected.writeBytes(plain);
+                whole.add(
+                        switch (random.nextInt(3)) {
+                            case 0 -> Deflated.stored(plain);
+                            case 1 -> Deflated.of(plain, 0, plain.length);
+                            default -> behind(before, plain);
+                        });
+                before = plain;
+            }
+            assertThat(Gzip.unpack(WholeDocuments.gzip(whole)))
+                    .as("seed %d", seed)
+                    .isEqualTo(expected.toByteArray());
+        }
+    }
+
+    private static Deflated behind(byte[] before, byte[] plain) {
+        byte[] both = Arrays.copyOf(before, before.length + plain.length);
+        System.arraycopy(plain, 0, both, before.length, plain.length);
+        return Deflated.of(both, before.length, both.length);
+    }
+
+    /** A cached part must still fit after any change of its neighbours and any number of renewals. */
+    @Test
+    void compressed_answers_stay_valid_while_instances_change_and_renew() {
+        RandomGenerator random = seeded(11);
+        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        // Every instance has a new renewal time each time it is written.
+        RegistryReader reader = new RegistryReader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
+        for (int step = 0; step < 1_500; step++) {
+            LiveInstance shown = shown(
+                    "APP" + random.nextInt(4),
+                    "i" + random.nextInt(400),
+                    random.nextBoolean() ? InstanceStatus.UP : InstanceStatus.DOWN,
+                    ActionType.MODIFIED,
+                    step);
+            publisher.changed(random.nextInt(4) == 0 ? gone(shown, step) : shown);
+            for (Query query : List.of(
+                    Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()))) {
+                if (reader.read(query, GZIP) != null) {
+                    assertThat(unrenewed(reader, query, GZIP))
+                            .as("step %d, %s", step, query)
+                            .isEqualTo(unrenewed(reader, query, PLAIN));
+                }
+            }
+        }
+    }
+
+    private static String unrenewed(RegistryReader reader, Query query, Rendering rendering) {
+        return new String(plain(reader, query, rendering), UTF_8).replaceAll("\"lastRenewalTimestamp\":\\d+", "");
+    }
+
+    /** The output buffer grows when it is full. A part that exactly fills it must not lose its end. */
+    @Test
+    void parts_of_every_length_decompress_completely() {
+        RandomGenerator random = seeded(5);
+        byte[] noise = new byte[3_000];
+        random.nextBytes(noise);
+        for (int length = 0; length <= noise.length; length++) {
+            byte[] member = WholeDocuments.gzip(List.of(Deflated.of(noise, 0, length)));
+            assertThat(Gzip.unpack(member)).hasSize(length);
+        }
+    }
+
+    @Test
+    void a_compressed_answer_decompresses_to_the_plain_one() {
+        RegistryReader reader = registryOf(300);
+        assertThat(plain(reader, Query.ALL, GZIP)).isEqualTo(plain(reader, Query.ALL, PLAIN));
+        RegistryReader empty = reader(new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30)));
+        assertThat(plain(empty, Query.ALL, GZIP)).isEqualTo(plain(empty, Query.ALL, PLAIN));
+    }
+
+    private static RegistryReader registryOf(int instances) {
+        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        fill(publisher, 3, instances);
+        return reader(publisher);
+    }
+
+    @Test
+    void gzip_reads_an_assembled_member() throws Exception {
+        assertReadBy("gzip", "-dc", compressed().toString());
+        assertThat(run("gzip", "-t", compressed().toString())).isEmpty();
+    }
+
+    @Test
+    void python_zlib_reads_an_assembled_member_to_the_last_byte() throws Exception {
+        String script =
+                """
+                import sys, zlib
+                whole = zlib.decompressobj(31)
+                sys.stdout.buffer.write(whole.decompress(open(sys.argv[1], 'rb').read()))
+                assert whole.eof and not whole.unused_data
+                """;
+        assertReadBy("python3", "-c", script, compressed().toString());
+    }
+
+    @Test
+    void node_reads_an_assembled_member() throws Exception {
+        String script =
+                "process.stdout.write(require('zlib').gunzipSync(require('fs').readFileSync(" + "process.argv[1])))";
+        assertReadBy("node", "-e", script, compressed().toString());
+    }
+
+    @Test
+    void curl_reads_an_assembled_member() throws Exception {
+        byte[] member = Files.readAllBytes(compressed());
+        try (OddServer server = OddServer.answering("Content-Encoding: gzip\r\n", member)) {
+            String url = "http://127.0.0.1:" + server.port() + "/";
+            assertReadBy("curl", "--silent", "--fail", "--noproxy", "*", "--compressed", url);
+        }
+    }
+
+    private Path compressed() throws IOException {
+        Answer.Whole answer =
+                (Answer.Whole) Objects.requireNonNull(registryOf(150).read(Query.ALL, GZIP));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        answer.writeTo(out);
+        return Files.write(directory.resolve("answer.gz"), out.toByteArray());
+    }
+
+    private void assertReadBy(String... command) throws Exception {
+        byte[] expected = plain(registryOf(150), Query.ALL, PLAIN);
+        assertThat(run(command)).isEqualTo(new String(expected, UTF_8));
+    }
+}

@@ -1,0 +1,96 @@
+package io.rollcall.server.registry.view;
+
+import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
+import static io.rollcall.server.registry.view.ViewFixtures.plain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LargeAnswersTest {
+    private final HeapBudget budget = new HeapBudget(32 << 20);
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), budget);
+    private final RegistryReader reader = ViewFixtures.reader(publisher);
+
+    /** Publishes instances with 20 KB that compress only to about half. */
+    private static void fill(ViewPublisher to, int instances) {
+        Random random = new Random(1);
+        for (int i = 0; i < instances; i++) {
+            byte[] noise = new byte[10_000];
+            random.nextBytes(noise);
+            LiveInstance small = ViewFixtures.shown("APP" + i % 2, "i" + i, InstanceStatus.UP);
+            Instance large = small.encoded()
+                    .instance()
+                    .withMetadata(Map.of("a", HexFormat.of().formatHex(noise)));
+            to.changed(new LiveInstance(
+                    small.key(),
+                    EncodedInstance.of(large.withLastDirtyTimestamp(1)),
+                    small.status(),
+                    small.overriddenStatus(),
+                    small.lease(),
+                    1,
+                    small.action()));
+        }
+    }
+
+    private void fillTheRegistryShare() {
+        budget.take(Share.REGISTRY, budget.room(Share.REGISTRY));
+        reader.trim();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JSON,false", "JSON,true", "XML,false", "XML,true"})
+    void an_answer_without_room_is_streamed_with_the_same_content(Rendering.Format format, boolean gzip) {
+        Rendering rendering = new Rendering(format, false, gzip);
+        ViewPublisher roomy = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        fill(roomy, 80);
+        fill(publisher, 80);
+        fillTheRegistryShare();
+
+        for (Query query : List.of(Query.ALL, Query.DELTA, new Query.OneApplication("APP0"))) {
+            assertThat(reader.read(query, rendering)).isNotNull().isNotInstanceOf(Answer.Whole.class);
+            assertThat(plain(reader, query, rendering)).isEqualTo(plain(ViewFixtures.reader(roomy), query, rendering));
+        }
+        reader.trim();
+        assertThat(budget.room(Share.CACHED_ANSWERS)).isNotNegative();
+    }
+
+    @Test
+    void caches_shrink_when_the_registry_grows() {
+        fill(publisher, 80);
+        assertThat(reader.read(Query.ALL, GZIP)).isInstanceOf(Answer.Whole.class);
+        reader.trim();
+        assertThat(budget.used(Share.CACHED_ANSWERS)).isGreaterThan(1_600_000);
+
+        fillTheRegistryShare();
+
+        assertThat(reader.ready(Query.ALL, GZIP)).isNull();
+        assertThat(budget.room(Share.CACHED_ANSWERS)).isNotNegative();
+        assertThat(blocks().mapToLong(Block::compressedBytes).sum()).isLessThan(budget.capacity(Share.CACHED_ANSWERS));
+    }
+
+    @Test
+    void blocks_of_large_instances_stay_small() {
+        fill(publisher, 80);
+
+        assertThat(blocks()).allMatch(block -> block.size() * 20_000 <= Block.MAX_BYTES);
+        assertThat(blocks().mapToInt(Block::size).sum()).isEqualTo(80);
+    }
+
+    private Stream<Block> blocks() {
+        return publisher.current().applications().all().stream().flatMap(application -> application.blocks().stream());
+    }
+}

@@ -1,0 +1,73 @@
+package io.rollcall.server.registry.view;
+
+import static io.rollcall.server.registry.view.ViewFixtures.inParallel;
+import static io.rollcall.server.registry.view.ViewFixtures.plain;
+import static io.rollcall.server.registry.view.ViewFixtures.reader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.server.platform.memory.HeapBudget;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks that clients find their own registration in the next answer to any query, during many concurrent writes. */
+class ReadYourWriteTest {
+    private static final int THREADS = 4;
+    private static final int ROUNDS = 150;
+
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final Replica replica = new Replica(
+            new NodeId("a", 1),
+            ReplicaSettings.DEFAULT,
+            InstantSource.system(),
+            () -> 0,
+            new DigestKey(1, 2),
+            publisher);
+    private final RegistryReader reader = reader(publisher);
+
+    @Test
+    void the_next_answer_reflects_a_registration_and_a_cancel() {
+        inParallel(THREADS, i -> {
+            hammer("client-" + i, new Rendering(Rendering.Format.JSON, false, i % 2 == 0));
+            return i;
+        });
+    }
+
+    private void hammer(String id, Rendering rendering) {
+        List<Query> queries = List.of(
+                Query.ALL, Query.DELTA, new Query.OneApplication("APP"), new Query.VirtualAddress("APP", false));
+        for (int round = 0; round < ROUNDS; round++) {
+            String mark = id + " round " + round + ".";
+            Instance instance = Instance.of("APP", id, "host", "10.0.0.1", new Port(1, true))
+                    .withMetadata(Map.of("mark", mark))
+                    .withLastDirtyTimestamp(round);
+            Registration none = new Registration(InstanceStatus.UNKNOWN, 0, 0, 0, 0, 0, ActionType.ADDED, false);
+            replica.register(new RegisteredInstance(instance, none), RequestOrigin.CLIENT);
+            Query query = queries.get(round % queries.size());
+            assertThat(text(query, rendering)).contains(mark);
+            if (round % 5 == 4) {
+                replica.cancel(new InstanceKey("APP", id), RequestOrigin.CLIENT);
+                assertThat(text(Query.ALL, rendering)).doesNotContain(mark);
+            }
+        }
+    }
+
+    private String text(Query query, Rendering rendering) {
+        return new String(plain(reader, query, rendering), UTF_8);
+    }
+}

@@ -1,0 +1,170 @@
+package io.rollcall.server.registry.view;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Application;
+import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.lease.LeaseBook;
+import io.rollcall.testkit.Gzip;
+import io.rollcall.testkit.TestProcess;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
+
+/** Creates instances and reads answers as clients do. */
+final class ViewFixtures {
+    static final Rendering PLAIN = new Rendering(Rendering.Format.JSON, false, false);
+    static final Rendering GZIP = new Rendering(Rendering.Format.JSON, false, true);
+
+    private static final LeaseBook LEASES = new LeaseBook(Duration.ofMinutes(10), false);
+
+    private ViewFixtures() {}
+
+    static RandomGenerator seeded(long seed) {
+        return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
+    }
+
+    static LiveInstance shown(String app, String id, InstanceStatus status) {
+        return shown(app, id, status, ActionType.ADDED, 1);
+    }
+
+    static LiveInstance shown(String app, String id, InstanceStatus status, ActionType action, long updated) {
+        InstanceKey key = new InstanceKey(app, id);
+        Instance instance = Instance.of(app, id, "host-" + id, "10.0.0.1", new Port(8080, true))
+                .withMetadata(Map.of("updated", Long.toString(updated)))
+                .withStatus(status);
+        return new LiveInstance(
+                key, EncodedInstance.of(instance), status, InstanceStatus.UNKNOWN, lease(key), updated, action);
+    }
+
+    /** Synchronized because a {@link LeaseBook} is not thread-safe. */
+    private static synchronized Lease lease(InstanceKey key) {
+        return LEASES.start(key, LeaseTerms.DEFAULT, 0, 1, 1);
+    }
+
+    static LiveInstance gone(LiveInstance shown, long updated) {
+        return new LiveInstance(
+                shown.key(),
+                shown.encoded(),
+                shown.status(),
+                shown.overriddenStatus(),
+                shown.lease(),
+                updated,
+                ActionType.DELETED);
+    }
+
+    /** Publishes instances with ascending ids in the given number of applications. */
+    static void fill(ViewPublisher publisher, int applications, int instances) {
+        for (int i = 0; i < instances; i++) {
+            publisher.changed(shown("APP" + i % applications, String.format("%05d", i), InstanceStatus.UP));
+        }
+    }
+
+    /** Runs a program and returns its output. Aborts the test if the program is not installed. */
+    static String run(String... command) {
+        try {
+            return TestProcess.run(Duration.ofSeconds(20), List.of(command));
+        } catch (UncheckedIOException missing) {
+            return abort("not tried with " + command[0] + ": " + missing.getMessage());
+        }
+    }
+
+    /** Runs a task in several threads that start together, and returns their results. */
+    static <T> List<T> inParallel(int threads, IntFunction<T> task) {
+        Phaser start = new Phaser(threads);
+        List<CompletableFuture<T>> results = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            int number = i;
+            CompletableFuture<T> result = new CompletableFuture<>();
+            results.add(result.completeAsync(
+                    () -> {
+                        start.arriveAndAwaitAdvance();
+                        return task.apply(number);
+                    },
+                    run -> new Thread(run).start()));
+        }
+        return results.stream()
+                .map(result -> result.orTimeout(1, TimeUnit.MINUTES).join())
+                .toList();
+    }
+
+    static RegistryReader reader(ViewPublisher publisher) {
+        return new RegistryReader(publisher, lease -> 7, 64 << 20);
+    }
+
+    /** The uncompressed bytes of an answer. */
+    static byte[] plain(RegistryReader reader, Query query, Rendering rendering) {
+        Answer answer = Objects.requireNonNull(reader.read(query, rendering), "no answer");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            answer.writeTo(out);
+            return rendering.gzip() ? Gzip.unpack(out.toByteArray()) : out.toByteArray();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    static Applications read(RegistryReader reader, Query query, Rendering rendering) {
+        return EurekaJson.readApplications(new ByteArrayInputStream(plain(reader, query, rendering)));
+    }
+
+    /** All instances of an answer by key. */
+    static Map<InstanceKey, RegisteredInstance> byKey(Applications answer) {
+        TreeMap<InstanceKey, RegisteredInstance> byKey = new TreeMap<>();
+        for (Application application : answer.applications()) {
+            for (RegisteredInstance instance : application.instances()) {
+                if (byKey.put(instance.key(), instance) != null) {
+                    throw new AssertionError(instance.key() + " is in the answer twice");
+                }
+            }
+        }
+        return byKey;
+    }
+
+    /** Applies a delta as Eureka's clients do. */
+    static Map<InstanceKey, RegisteredInstance> applied(
+            Applications delta, Map<InstanceKey, RegisteredInstance> older) {
+        TreeMap<InstanceKey, RegisteredInstance> newer = new TreeMap<>(older);
+        byKey(delta).forEach((key, instance) -> {
+            if (instance.registration().action() == ActionType.DELETED) {
+                newer.remove(key);
+            } else {
+                newer.put(key, instance);
+            }
+        });
+        return newer;
+    }
+
+    static String hash(Map<InstanceKey, RegisteredInstance> instances) {
+        StatusCounts counts = StatusCounts.ZERO;
+        for (RegisteredInstance instance : instances.values()) {
+            counts = counts.plus(instance.instance().status(), 1);
+        }
+        return counts.appsHashCode();
+    }
+}

@@ -1,0 +1,91 @@
+package io.rollcall.server.registry.watch;
+
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.node.RegistryCore;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.ManualLoop;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A hub that watches a replica, on the test's own thread and in virtual time. */
+final class WatchRig {
+    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+
+    final ManualLoop loop = new ManualLoop();
+    final WatchHub hub;
+    final Replica replica;
+    Function<LiveInstance, byte[]> json =
+            shown -> utf8("{\"id\":\"" + shown.key().id() + "\"}");
+
+    WatchRig() {
+        InstantSource wall = () -> START.plusNanos(loop.nanos());
+        RegistryCore core = RegistryCore.create(
+                Config.of(Map.of()),
+                new NodeId("rig", START.toEpochMilli()),
+                new RegistryCore.Environment(wall, loop::nanos, new SplittableRandom(1), loop, loop),
+                caller -> true,
+                () -> true);
+        replica = core.replica();
+        // A hub of its own, because the tests decide how an instance is rendered.
+        hub = new WatchHub(
+                core.source(),
+                shown -> json.apply(shown),
+                loop,
+                wall,
+                new WatchLimits(100_000, 100_000, Duration.ofSeconds(30)));
+    }
+
+    static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    void register(String app, String id) {
+        replica.register(
+                Instances.registered(Instances.up(app, id).withLastDirtyTimestamp(START.toEpochMilli())),
+                RequestOrigin.CLIENT);
+    }
+
+    static WatchFilter vips(String... names) {
+        return new WatchFilter(new TreeSet<>(), new TreeSet<>(List.of(names)), new TreeSet<>());
+    }
+
+    ScriptedConnection stream(WatchFilter filter, @Nullable WatchToken since) {
+        return watch(filter, since, null);
+    }
+
+    ScriptedConnection poll(@Nullable WatchToken since, Duration wait) {
+        return watch(WatchFilter.ALL, since, wait);
+    }
+
+    private ScriptedConnection watch(WatchFilter filter, @Nullable WatchToken since, @Nullable Duration wait) {
+        ScriptedConnection connection = new ScriptedConnection();
+        InetAddress address = InetAddress.getLoopbackAddress();
+        if (hub.admit(address).isPresent()) {
+            throw new IllegalStateException("no room");
+        }
+        hub.watch(new WatchRequest(filter, since, wait, address, () -> true), connection);
+        return connection;
+    }
+
+    void pass(Duration duration) {
+        loop.advance(duration);
+    }
+
+    /** Lets the hub send all pending changes. */
+    void settle() {
+        pass(Duration.ofMillis(20));
+    }
+}
