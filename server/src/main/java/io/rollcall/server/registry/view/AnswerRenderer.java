@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Renders answers from a view. {@link FullJson} writes the most common format; compact JSON and XML are rendered and
@@ -25,7 +26,7 @@ final class AnswerRenderer {
     private static final int MOST_KEPT_PLAIN = 1_000;
 
     private final InstanceJson instances;
-    private final CompressedBlocks compressed;
+    private final BlockCache compressed;
     private final FullJson fullJson;
 
     private final Cache<Block, byte[]> xml = perBlock();
@@ -41,16 +42,16 @@ final class AnswerRenderer {
     /** @param capacity see {@link #trim} */
     AnswerRenderer(InstanceJson instances, long capacity) {
         this.instances = instances;
-        this.compressed = new CompressedBlocks(capacity / 2);
+        this.compressed = new BlockCache(capacity / 2);
         this.fullJson = new FullJson(instances, compressed);
-        trim(RegistryView.EMPTY, capacity);
+        trim(List::of, capacity);
     }
 
     private static Cache<Block, byte[]> perBlock() {
         return Caffeine.newBuilder()
                 .weakKeys()
                 .maximumWeight(0)
-                .weigher((Block block, byte[] bytes) -> CompressedBlocks.OVERHEAD_BYTES + bytes.length)
+                .weigher((Block block, byte[] bytes) -> BlockCache.OVERHEAD_BYTES + bytes.length)
                 .build();
     }
 
@@ -58,8 +59,8 @@ final class AnswerRenderer {
      * Limits the compressed blocks to half of {@code capacity} bytes, and the blocks in other formats to a quarter.
      * Returns what all of them take.
      */
-    long trim(RegistryView view, long capacity) {
-        compressed.trim(view, capacity / 2);
+    long trim(Supplier<Collection<RegistryView>> views, long capacity) {
+        compressed.trim(views, capacity / 2);
         long used = 0;
         for (Cache<Block, byte[]> cache : List.of(compactJson, xml, compactXml)) {
             var eviction = cache.policy().eviction().orElseThrow();
@@ -67,6 +68,10 @@ final class AnswerRenderer {
             used += eviction.weightedSize().orElseThrow();
         }
         return used + compressed.bytes();
+    }
+
+    List<Endpoint> endpoints(ApplicationView application) {
+        return application.endpoints(compressed);
     }
 
     Plan plan(Query query, Rendering rendering, RegistryView view) {

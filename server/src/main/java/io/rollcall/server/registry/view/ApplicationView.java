@@ -8,16 +8,60 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One application as clients see it. Immutable.
- *
- * @param blocks the instances, sorted by id; at least one block
- */
-record ApplicationView(String name, List<Block> blocks, StatusCounts counts) {
+ * One application as clients see it. Immutable; its endpoints are parsed on first use. */
+final class ApplicationView {
+
+    private final String name;
+    private final List<Block> blocks;
+    private final StatusCounts counts;
+    private volatile @Nullable List<Endpoint> endpoints;
+
+    private ApplicationView(String name, List<Block> blocks, StatusCounts counts) {
+        this.name = name;
+        this.blocks = blocks;
+        this.counts = counts;
+    }
+
     /** @param instances sorted by id; at least one */
     static ApplicationView of(List<LiveInstance> instances) {
         Block first = new Block(instances.get(0));
         ApplicationView one = new ApplicationView(instances.get(0).key().app(), List.of(first), first.counts());
         return instances.size() == 1 ? one : one.with(instances);
+    }
+
+    /** The stored name, which includes the namespace. */
+    String name() {
+        return name;
+    }
+
+    /** The instances, sorted by id; at least one block. */
+    List<Block> blocks() {
+        return blocks;
+    }
+
+    StatusCounts counts() {
+        return counts;
+    }
+
+    /** Parses only the blocks that have changed. Keeps the list if {@code cache} has room for all blocks. */
+    List<Endpoint> endpoints(BlockCache cache) {
+        List<Endpoint> known = endpoints;
+        return known != null ? known : parse(cache);
+    }
+
+    private synchronized List<Endpoint> parse(BlockCache cache) {
+        List<Endpoint> all = endpoints;
+        if (all == null) {
+            all = blocks.stream()
+                    .flatMap(block -> block.endpoints(cache).stream())
+                    .toList();
+            endpoints = blocks.stream().allMatch(Block::keepsEndpoints) ? all : null;
+        }
+        return all;
+    }
+
+    void discardEndpoints() {
+        endpoints = null;
     }
 
     @Nullable

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.view;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Up to {@value #CAPACITY} instances of one application, sorted by id. A block is the unit of compression: a change
- * among ten thousand instances compresses only one block again. Immutable; compressed forms are created on first use,
- * and kept as far as {@link CompressedBlocks} allows.
+ * among ten thousand instances compresses only one block again. Immutable; compressed and parsed forms are created on first use,
+ * and kept as far as {@link BlockCache} allows.
  */
 final class Block {
     /** Maximum number of instances. Compressing 64 takes about a millisecond. */
@@ -42,6 +43,10 @@ final class Block {
 
     /** The compressed form of the last answer in which another block preceded this one. */
     private volatile @Nullable Following following;
+
+    private volatile @Nullable Parsed parsed;
+
+    private record Parsed(List<Endpoint> endpoints, long bytes) {}
 
     /** The compressed form after a block that ends with {@code last}, whose text is the dictionary. */
     private record Following(WeakReference<LiveInstance> last, boolean begins, Deflated piece) {
@@ -82,7 +87,7 @@ final class Block {
     }
 
     String application() {
-        return sorted[0].key().app();
+        return Namespace.shown(sorted[0].key().app());
     }
 
     String firstId() {
@@ -201,12 +206,12 @@ final class Block {
      * @param before the preceding block in the same answer, or null for the first
      * @param begins whether this block is the first of its application
      */
-    Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, CompressedBlocks kept) {
+    Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, BlockCache kept) {
         if (before == null) {
             Deflated made = first;
             if (made == null) {
                 made = deflated(new JsonBytes((int) jsonBytes()), begins, instances);
-                first = kept.admit(made) ? made : null;
+                first = kept.admit(made.bytes().length) ? made : null;
             }
             return made;
         }
@@ -216,20 +221,38 @@ final class Block {
             JsonBytes json = new JsonBytes((int) jsonBytes() + bytes(last) + ADDED_BYTES);
             instances.writeUnchanging(json, last);
             made = new Following(new WeakReference<>(last), begins, deflated(json, begins, instances));
-            following = kept.admit(made.piece) ? made : null;
+            following = kept.admit(made.piece.bytes().length) ? made : null;
         }
         return made.piece;
     }
 
-    /** The heap of the compressed forms that this block keeps. */
-    long compressedBytes() {
-        Deflated atStart = first;
-        Following after = following;
-        return (atStart == null ? 0L : CompressedBlocks.OVERHEAD_BYTES + atStart.bytes().length)
-                + (after == null ? 0L : CompressedBlocks.OVERHEAD_BYTES + after.piece.bytes().length);
+    List<Endpoint> endpoints(BlockCache kept) {
+        Parsed made = parsed;
+        if (made == null) {
+            List<Endpoint> endpoints = Stream.of(sorted).map(Endpoint::of).toList();
+            made = new Parsed(
+                    endpoints, endpoints.stream().mapToLong(Endpoint::bytes).sum());
+            parsed = kept.admit(made.bytes) ? made : null;
+        }
+        return made.endpoints;
     }
 
-    void discardCompressed() {
+    boolean keepsEndpoints() {
+        return parsed != null;
+    }
+
+    /** The heap of the forms that this block keeps. */
+    long cachedBytes() {
+        Parsed endpoints = parsed;
+        Deflated atStart = first;
+        Following after = following;
+        return (endpoints == null ? 0L : BlockCache.OVERHEAD_BYTES + endpoints.bytes)
+                + (atStart == null ? 0L : BlockCache.OVERHEAD_BYTES + atStart.bytes().length)
+                + (after == null ? 0L : BlockCache.OVERHEAD_BYTES + after.piece.bytes().length);
+    }
+
+    void discardCached() {
+        parsed = null;
         first = null;
         following = null;
     }

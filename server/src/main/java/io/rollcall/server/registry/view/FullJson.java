@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Joins answers in full JSON, which most clients read, from blocks that are already rendered. Thread-safe. */
-record FullJson(InstanceJson instances, CompressedBlocks kept) {
+record FullJson(InstanceJson instances, BlockCache kept) {
     private static final Deflated END_OF_APPLICATION = Deflated.stored(Block.APPLICATION_TAIL);
     private static final byte[] ONE_HEAD = EurekaJson.utf8("{\"application\":");
     private static final byte[] ONE_TAIL = EurekaJson.utf8("}");

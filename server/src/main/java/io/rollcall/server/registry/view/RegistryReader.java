@@ -8,6 +8,7 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
@@ -81,7 +82,7 @@ public final class RegistryReader {
     /** Fits the caches to the room that the heap budget has for them now. Must be called regularly. */
     public void trim() {
         long capacity = budget.capacity(Share.CACHED_ANSWERS);
-        long blocks = renderer.trim(publisher.current(), capacity);
+        long blocks = renderer.trim(() -> publisher.all().values(), capacity);
         var eviction = answers.policy().eviction().orElseThrow();
         eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
         usedBytes.set(blocks + eviction.weightedSize().orElseThrow());
@@ -193,6 +194,48 @@ public final class RegistryReader {
     public @Nullable List<LiveInstance> instances(String application) {
         ApplicationView view = publisher.current().applications().get(application);
         return view == null ? null : view.instances();
+    }
+
+    public ChangeFeed changes() {
+        return publisher.changes();
+    }
+
+    /** The number of instances by status, for {@code public} and for each other namespace that has instances. */
+    public SortedMap<Namespace, StatusCounts> namespaces() {
+        SortedMap<Namespace, StatusCounts> counts = new TreeMap<>();
+        publisher.all().forEach((namespace, view) -> {
+            if (namespace.isPublic() || view.applications().size() > 0) {
+                counts.put(namespace, view.applications().counts());
+            }
+        });
+        return counts;
+    }
+
+    /** The sorted names of a namespace's applications, in upper case and without the namespace. */
+    public List<String> applications(Namespace namespace) {
+        return publisher.current(namespace).applications().all().stream()
+                .map(application -> Namespace.shown(application.name()))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * The instances of an application in any status, sorted by id; empty if it does not exist. The result is the same
+     * object until the application changes, so callers can cache by its identity. Only a node that is short of heap
+     * parses the instances again.
+     *
+     * @param application in any letter case
+     */
+    public List<Endpoint> endpoints(Namespace namespace, String application) {
+        ApplicationView view = application.isBlank()
+                ? null
+                : publisher.current(namespace).applications().get(namespace.stored(application));
+        return view == null ? List.of() : renderer.endpoints(view);
+    }
+
+    /** The version of a namespace's view on this node. It rises with each change while the namespace exists. */
+    public long version(Namespace namespace) {
+        return publisher.current(namespace).version();
     }
 
     /** Renders the answer for one instance, with its latest renewal. */

@@ -6,16 +6,18 @@ import io.rollcall.replication.ChangeListener;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * Holds the current {@link RegistryView}. The next read after a change adds the change to the view, so clients find
+ * Holds the current {@link RegistryView} of each namespace. The next read after a change adds the change to the view, so clients find
  * their own registration in the next answer. Several changes between two reads are added together: a new node copies
  * the whole registry before its first reader. Changes are serialized; any thread may read.
  */
@@ -26,24 +28,23 @@ public final class ViewPublisher implements ChangeListener {
     /** The same in bytes of statements. The last view keeps the statements in memory that pending changes replace. */
     private static final int AT_ONCE_BYTES = 4 << 20;
 
-    /** Heap of an application in the list and in the deltas, apart from its instances. */
-    private static final int APPLICATION_BYTES = 450;
+    /** Heap of the three indexes of a namespace. */
+    private static final int NAMESPACE_BYTES = 4_000;
 
     private final HeapBudget budget;
     private final RemovedInstances removed;
     private final LongSupplier nanos;
     private final long retentionNanos;
     private final ChangeTimes times = new ChangeTimes();
-    /** The last view, which lacks the pending changes. */
-    private RegistryView last = RegistryView.EMPTY;
-    /** The last change of each instance that the last view lacks. */
-    private final Map<InstanceKey, LiveInstance> pending = new LinkedHashMap<>();
+    private final ChangeFeed changes = new ChangeFeed();
+
+    /** The namespaces with instances or recent changes, and always {@code public}. */
+    private final Map<Namespace, NamespaceView> namespaces = new ConcurrentHashMap<>();
+
+    /** The pending changes of all namespaces. */
+    private int pending;
 
     private long pendingBytes;
-    /** The last view, or null while changes are pending. */
-    private volatile @Nullable RegistryView current = last;
-
-    private volatile Consumer<InstanceKey> listener = key -> {};
 
     /** @param retention how long deltas include a change */
     public ViewPublisher(LongSupplier nanos, Duration retention, HeapBudget budget) {
@@ -51,37 +52,45 @@ public final class ViewPublisher implements ChangeListener {
         this.removed = new RemovedInstances(budget);
         this.nanos = nanos;
         this.retentionNanos = retention.toNanos();
+        namespaces.put(Namespace.PUBLIC, new NamespaceView(budget));
     }
 
-    /** Sets the only listener. It runs after each change, once the view includes it, under the locks of the caller. */
-    public void listen(Consumer<InstanceKey> newListener) {
-        listener = newListener;
+    public ChangeFeed changes() {
+        return changes;
     }
 
     @Override
     public void changed(LiveInstance changed) {
         publish(DataCenterCorrection.of(changed));
-        listener.accept(changed.key());
+        changes.publish(changed.key());
     }
 
     private synchronized void publish(LiveInstance instance) {
         InstanceKey key = instance.key();
         boolean isRemoval = instance.action() == ActionType.DELETED;
-        if (isRemoval && !pending.containsKey(key) && last.applications().get(key.app()) == null) {
+        Namespace namespace = Namespace.of(key);
+        NamespaceView view = namespaces.get(namespace);
+        if (isRemoval && (view == null || !view.mayShow(key))) {
             return;
         }
+        if (view == null) {
+            view = new NamespaceView(budget);
+            namespaces.put(namespace, view);
+            budget.take(Share.REGISTRY, NAMESPACE_BYTES);
+        }
         times.changed(key, nanos.getAsLong());
-        pending.put(key, instance);
+        pending -= view.pending();
+        view.add(instance);
+        pending += view.pending();
         pendingBytes += instance.encoded().members().length;
-        current = null;
         if (isRemoval) {
             removed.add(instance);
             dropExcess();
         } else {
             removed.forget(key);
         }
-        if (pending.size() == AT_ONCE || pendingBytes >= AT_ONCE_BYTES) {
-            update();
+        if (pending >= AT_ONCE || pendingBytes >= AT_ONCE_BYTES) {
+            updateAll();
         }
     }
 
@@ -97,24 +106,34 @@ public final class ViewPublisher implements ChangeListener {
     }
 
     private void dropFromDeltas(List<InstanceKey> keys) {
-        if (!keys.isEmpty()) {
-            last = update().withoutRecent(keys);
-            current = last;
+        if (keys.isEmpty()) {
+            return;
         }
+        updateAll();
+        keys.stream().collect(Collectors.groupingBy(Namespace::of)).forEach((namespace, ofNamespace) -> {
+            NamespaceView view = namespaces.get(namespace);
+            if (view != null) {
+                view.dropFromDeltas(ofNamespace);
+                if (view.isEmpty() && !namespace.isPublic()) {
+                    namespaces.remove(namespace);
+                    budget.giveBack(Share.REGISTRY, NAMESPACE_BYTES);
+                }
+            }
+        });
     }
 
-    private synchronized RegistryView update() {
-        if (!pending.isEmpty()) {
-            int applications = last.applications().size();
-            last = last.with(ChangeBatch.of(pending.values()));
-            budget.take(
-                    Share.REGISTRY,
-                    (long) APPLICATION_BYTES * (last.applications().size() - applications));
-            pending.clear();
+    private synchronized RegistryView update(NamespaceView view) {
+        pending -= view.pending();
+        if (pending == 0) {
             pendingBytes = 0;
         }
-        current = last;
-        return last;
+        return view.update();
+    }
+
+    private void updateAll() {
+        if (pending > 0) {
+            namespaces.values().forEach(this::update);
+        }
     }
 
     /**
@@ -129,7 +148,7 @@ public final class ViewPublisher implements ChangeListener {
     }
 
     private synchronized boolean expireSome(long oldest) {
-        update();
+        updateAll();
         List<InstanceKey> expired = times.expired(oldest, AT_ONCE);
         expired.forEach(removed::forget);
         dropFromDeltas(expired);
@@ -146,7 +165,23 @@ public final class ViewPublisher implements ChangeListener {
     }
 
     public RegistryView current() {
-        RegistryView ready = current;
-        return ready == null ? update() : ready;
+        return current(Namespace.PUBLIC);
+    }
+
+    /** Adds only the pending changes of this namespace. */
+    public RegistryView current(Namespace namespace) {
+        NamespaceView view = namespaces.get(namespace);
+        if (view == null) {
+            return RegistryView.EMPTY;
+        }
+        RegistryView ready = view.ready();
+        return ready == null ? update(view) : ready;
+    }
+
+    /** The views of {@code public} and of all namespaces with instances or recent changes. */
+    public SortedMap<Namespace, RegistryView> all() {
+        SortedMap<Namespace, RegistryView> all = new TreeMap<>();
+        namespaces.keySet().forEach(namespace -> all.put(namespace, current(namespace)));
+        return all;
     }
 }

@@ -43,7 +43,7 @@ public final class WatchSource {
 
     /** Starts to collect changed keys while {@code wanted}, and runs {@code whenChanged} after each change. */
     void follow(BooleanSupplier wanted, LongSupplier nanos, Runnable whenChanged) {
-        publisher.listen(key -> {
+        publisher.changes().subscribe(key -> {
             if (wanted.getAsBoolean()) {
                 changedAt = changedKeys.isEmpty() ? nanos.getAsLong() : changedAt;
                 changedKeys.add(key);

@@ -79,7 +79,7 @@ class LargeAnswersTest {
 
         assertThat(reader.ready(Query.ALL, GZIP)).isNull();
         assertThat(budget.room(Share.CACHED_ANSWERS)).isNotNegative();
-        assertThat(blocks().mapToLong(Block::compressedBytes).sum()).isLessThan(budget.capacity(Share.CACHED_ANSWERS));
+        assertThat(blocks().mapToLong(Block::cachedBytes).sum()).isLessThan(budget.capacity(Share.CACHED_ANSWERS));
     }
 
     @Test

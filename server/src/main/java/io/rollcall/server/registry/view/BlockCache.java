@@ -1,17 +1,19 @@
 package io.rollcall.server.registry.view;
 
-import io.rollcall.server.registry.format.Deflated;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
- * Limits the compressed forms that {@link Block}s keep. A block does not notice when it leaves the view, so the total
+ * Limits the compressed and parsed forms that {@link Block}s keep. A block does not notice when it leaves the view, so the total
  * also contains replaced blocks until {@link #trim} counts again. Thread-safe.
  */
-final class CompressedBlocks {
+final class BlockCache {
     /** A form's objects, apart from its bytes. */
     static final int OVERHEAD_BYTES = 120;
 
@@ -22,16 +24,16 @@ final class CompressedBlocks {
     private volatile long maxBytes;
     private int trims;
 
-    CompressedBlocks(long maxBytes) {
+    BlockCache(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 
     /** Whether a block may keep a new form. */
-    boolean admit(Deflated form) {
+    boolean admit(long formBytes) {
         if (bytes.get() >= maxBytes) {
             return false;
         }
-        bytes.addAndGet(OVERHEAD_BYTES + form.bytes().length);
+        bytes.addAndGet(OVERHEAD_BYTES + formBytes);
         return true;
     }
 
@@ -39,8 +41,8 @@ final class CompressedBlocks {
         return bytes.get();
     }
 
-    /** Sets the limit, and discards the forms of the view that exceed it. Those of the full list stay longest. */
-    synchronized void trim(RegistryView view, long newMaxBytes) {
+    /** Sets the limit, and discards the forms of the views that exceed it. Those of the full list stay longest. */
+    synchronized void trim(Supplier<Collection<RegistryView>> views, long newMaxBytes) {
         maxBytes = newMaxBytes;
         long before = bytes.get();
         if (++trims % COUNT_INTERVAL != 0 && before <= newMaxBytes / 4 * 3) {
@@ -48,18 +50,23 @@ final class CompressedBlocks {
         }
         Set<Block> counted = Collections.newSetFromMap(new IdentityHashMap<>());
         long kept = 0;
-        for (ApplicationIndex index : List.of(
-                view.applications(), view.recent().shown(), view.recent().gone())) {
+        Collection<RegistryView> all = views.get();
+        List<ApplicationIndex> indexes = new ArrayList<>();
+        all.forEach(view -> indexes.add(view.applications()));
+        all.forEach(view ->
+                Collections.addAll(indexes, view.recent().shown(), view.recent().gone()));
+        for (ApplicationIndex index : indexes) {
             for (ApplicationView application : index.all()) {
                 for (Block block : application.blocks()) {
-                    long size = block.compressedBytes();
+                    long size = block.cachedBytes();
                     if (size == 0 || !counted.add(block)) {
                         continue;
                     }
                     if (kept + size <= newMaxBytes) {
                         kept += size;
                     } else {
-                        block.discardCompressed();
+                        block.discardCached();
+                        application.discardEndpoints();
                     }
                 }
             }

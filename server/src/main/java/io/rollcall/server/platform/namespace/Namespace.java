@@ -1,0 +1,133 @@
+package io.rollcall.server.platform.namespace;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Excerpt;
+import java.util.Locale;
+
+/**
+ * A part of the registry that sees no other part. The stores know no namespaces: an application's stored name has its
+ * namespace as a prefix, {@code DEV/ORDERS}. Names in {@link #PUBLIC} have no prefix. No other name contains a slash.
+ *
+ * @param name 1 to 128 ASCII letters, digits, dashes and underscores; converted to lower case
+ */
+public record Namespace(String name) implements Comparable<Namespace> {
+
+    public static final int MAX_LENGTH = 128;
+
+    /** The namespace of all requests that name none. */
+    public static final Namespace PUBLIC = new Namespace("public");
+
+    /** @throws InvalidInstanceException if the name breaks the rules */
+    public Namespace {
+        if (!isName(name)) {
+            throw new InvalidInstanceException("'" + Excerpt.of(name) + "' is not a namespace: use 1 to " + MAX_LENGTH
+                    + " letters, digits, dashes and underscores");
+        }
+        name = name.toLowerCase(Locale.ROOT);
+    }
+
+    public static boolean isName(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= MAX_LENGTH;
+    }
+
+    /** The namespace of a stored key. */
+    public static Namespace of(InstanceKey key) {
+        return ofStored(key.app());
+    }
+
+    /** The namespace of a stored application name. */
+    public static Namespace ofStored(String application) {
+        int slash = application.indexOf('/');
+        return slash < 0 ? PUBLIC : new Namespace(application.substring(0, slash));
+    }
+
+    /** A stored application name without its namespace, as answers show it. */
+    public static String shown(String application) {
+        return application.substring(application.indexOf('/') + 1);
+    }
+
+    /** A stored key without its namespace, as answers show it. */
+    public static InstanceKey shown(InstanceKey key) {
+        return key.app().indexOf('/') < 0 ? key : new InstanceKey(shown(key.app()), key.id());
+    }
+
+    /** A stored instance without its namespace, as answers show it. */
+    public static Instance shown(Instance instance) {
+        return withKey(instance, shown(instance.key()));
+    }
+
+    public boolean isPublic() {
+        return name.equals(PUBLIC.name);
+    }
+
+    /**
+     * The stored name of an application in this namespace. A slash in {@code application} cannot reach another
+     * namespace: the result then matches nothing.
+     *
+     * @param application in any letter case
+     * @throws InvalidInstanceException if the name is blank
+     */
+    public String stored(String application) {
+        String upper = InstanceKey.appName(application);
+        return isPublic() && upper.indexOf('/') < 0 ? upper : name.toUpperCase(Locale.ROOT) + '/' + upper;
+    }
+
+    /** The stored key of an instance in this namespace. */
+    public InstanceKey key(String application, String id) {
+        return new InstanceKey(stored(application), id);
+    }
+
+    /** The stored form of an instance in this namespace. */
+    public Instance stored(Instance instance) {
+        return withKey(instance, key(instance.app(), instance.id()));
+    }
+
+    private static Instance withKey(Instance from, InstanceKey key) {
+        return key.equals(from.key())
+                ? from
+                : new Instance(
+                        key,
+                        from.idGiven(),
+                        from.hostName(),
+                        from.ipAddr(),
+                        from.status(),
+                        from.port(),
+                        from.securePort(),
+                        from.dataCenter(),
+                        from.lease(),
+                        from.metadata(),
+                        from.links(),
+                        from.vips(),
+                        from.labels(),
+                        from.lastDirtyTimestamp());
+    }
+
+    // The generated equals and hashCode call method handles, which the JVM's first compiler does not inline.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Namespace that && name.equals(that.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
+    }
+
+    @Override
+    public int compareTo(Namespace other) {
+        return name.compareTo(other.name);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

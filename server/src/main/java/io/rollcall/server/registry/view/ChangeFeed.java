@@ -1,0 +1,55 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.InstanceKey;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports each change of what readers see, from any node and in either mode, to any number of subscribers. A renewal is
+ * not a change. Thread-safe.
+ */
+public final class ChangeFeed {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
+
+    private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+
+    /** One subscriber. A call that has begun may still arrive after {@link #close}. */
+    public final class Subscription implements AutoCloseable {
+
+        private final Consumer<InstanceKey> subscriber;
+
+        private Subscription(Consumer<InstanceKey> subscriber) {
+            this.subscriber = subscriber;
+        }
+
+        @Override
+        public void close() {
+            subscriptions.remove(this);
+        }
+    }
+
+    /**
+     * Calls {@code subscriber} with the stored key of each changed instance, once reads include the change. Calls come
+     * one at a time, under the locks of the writer. The subscriber must therefore only note the key and wake its own
+     * thread: it must not block, read or write.
+     */
+    public Subscription subscribe(Consumer<InstanceKey> subscriber) {
+        Subscription subscription = new Subscription(subscriber);
+        subscriptions.add(subscription);
+        return subscription;
+    }
+
+    void publish(InstanceKey key) {
+        for (Subscription subscription : subscriptions) {
+            try {
+                subscription.subscriber.accept(key);
+            } catch (RuntimeException failure) {
+                LOG.error("A subscriber failed on the change of {}; the other subscribers still get it", key, failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.rollcall.server.registry.view;
+
+import static io.rollcall.server.registry.view.ViewFixtures.gone;
+import static io.rollcall.server.registry.view.ViewFixtures.shown;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.namespace.Namespace;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ChangeFeedTest {
+
+    private static final Namespace DEV = new Namespace("Dev");
+
+    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final RegistryReader reader = ViewFixtures.reader(publisher);
+
+    @Test
+    void each_subscriber_gets_each_change_until_it_closes() {
+        List<String> first = new ArrayList<>();
+        List<String> second = new ArrayList<>();
+        ChangeFeed.Subscription closing = reader.changes().subscribe(key -> first.add(key.id()));
+        reader.changes().subscribe(key -> second.add(key.id()));
+
+        publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
+        closing.close();
+        publisher.changed(shown("ORDERS", "b", InstanceStatus.UP));
+
+        assertThat(first).containsExactly("a");
+        assertThat(second).containsExactly("a", "b");
+    }
+
+    @Test
+    void a_failing_subscriber_stops_neither_the_write_nor_the_other_subscribers() {
+        List<String> seen = new ArrayList<>();
+        reader.changes().subscribe(key -> {
+            throw new IllegalStateException("planned failure");
+        });
+        reader.changes().subscribe(key -> seen.add(key.id()));
+
+        publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
+
+        assertThat(seen).containsExactly("a");
+    }
+
+    @Test
+    void endpoints_are_the_same_object_until_their_application_changes() {
+        publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
+        List<Endpoint> before = reader.endpoints(Namespace.PUBLIC, "orders");
+
+        publisher.changed(shown("BILLING", "b", InstanceStatus.UP));
+        assertThat(reader.endpoints(Namespace.PUBLIC, "ORDERS")).isSameAs(before);
+
+        publisher.changed(shown("ORDERS", "a", InstanceStatus.DOWN));
+        assertThat(reader.endpoints(Namespace.PUBLIC, "ORDERS")).singleElement().satisfies(endpoint -> {
+            assertThat(endpoint.status()).isEqualTo(InstanceStatus.DOWN);
+            assertThat(endpoint.hostName()).isEqualTo("host-a");
+            assertThat(endpoint.port().number()).isEqualTo(8080);
+            assertThat(endpoint.ephemeral()).isTrue();
+        });
+    }
+
+    @Test
+    void namespaces_have_their_own_applications_and_endpoints() {
+        publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
+        publisher.changed(shown(DEV.stored("billing"), "b", InstanceStatus.UP));
+
+        assertThat(reader.applications(DEV)).containsExactly("BILLING");
+        assertThat(reader.applications(Namespace.PUBLIC)).containsExactly("ORDERS");
+        assertThat(reader.endpoints(DEV, "billing"))
+                .extracting(Endpoint::application)
+                .containsExactly("BILLING");
+        assertThat(reader.endpoints(DEV, "orders")).isEmpty();
+        assertThat(reader.endpoints(Namespace.PUBLIC, "DEV/BILLING")).isEmpty();
+        assertThat(reader.namespaces()).containsOnlyKeys(DEV, Namespace.PUBLIC);
+
+        publisher.changed(gone(shown(DEV.stored("billing"), "b", InstanceStatus.UP), 2));
+        assertThat(reader.namespaces()).containsOnlyKeys(Namespace.PUBLIC);
+    }
+}
