@@ -81,12 +81,16 @@
     <nullaway.version>0.12.10</nullaway.version>
     <palantir.version>2.74.0</palantir.version>
 
-    <!-- JVM flags of the test runs; a profile may add some. -->
-    <test.jvm.flags/>
+    <!-- Tests end too soon to gain from the optimizing compiler. -->
+    <test.jvm.flags>-Xmx1g -Xmn128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Djava.awt.headless=true</test.jvm.flags>
     <test.forks>2</test.forks>
-    <!-- Which tests run; a profile may choose others. -->
-    <test.groups/>
-    <test.excludedGroups>mutants</test.excludedGroups>
+    <!-- The first level of tests. The profile `system` selects the second. -->
+    <excludedGroups>system</excludedGroups>
+    <!-- The output of a test class goes to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- -Dtest and -Dit.test name a class of one module, and the other modules have no such class. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -268,15 +272,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.awt.headless=true ${test.jvm.flags}</argLine>
-            <groups>${test.groups}</groups>
-            <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <!-- Most tests wait for sockets, processes and clocks: two at a time wait half as long. -->
+            <argLine>${test.jvm.flags}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- The same on every machine. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
-            <failIfNoTests>false</failIfNoTests>
+            <enableOutErrElements>false</enableOutErrElements>
           </configuration>
         </plugin>
         <plugin>
@@ -284,10 +285,10 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jvm.flags}</argLine>
-            <!-- Those of whole clusters take longest, and are the first by their names. -->
+            <argLine>${test.jvm.flags}</argLine>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
+            <enableOutErrElements>false</enableOutErrElements>
           </configuration>
         </plugin>
         <plugin>
@@ -533,7 +534,6 @@
       <modules>
         <module>client/spring</module>
         <module>client/spring-test</module>
-        <module>server/reference</module>
         <module>benchmarks</module>
       </modules>
       <dependencies>
@@ -640,35 +640,28 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn test -Pmutants -pl replication -am: the simulator against faults planted in the protocol. -->
+    <!-- mvn verify -Psystem: the tests with processes, real time and other programs. See docs/testing.md. -->
     <profile>
-      <id>mutants</id>
+      <id>system</id>
+      <modules>
+        <module>server/reference</module>
+      </modules>
       <properties>
-        <test.groups>mutants</test.groups>
-        <test.excludedGroups/>
+        <groups>system</groups>
+        <excludedGroups/>
       </properties>
     </profile>
-    <!-- mvn test -pl raft -am -Phistories -Dhistories=200: what clients see of three processes under faults. -->
+    <!-- mvn -DskipTests package: also the Eureka server that the benchmarks compare with. -->
     <profile>
-      <id>histories</id>
-      <properties>
-        <test.groups>histories</test.groups>
-      </properties>
-    </profile>
-    <!-- mvn test -pl raft -am -Pkills -Dkills=50: all members killed at once, again and again. -->
-    <profile>
-      <id>kills</id>
-      <properties>
-        <test.groups>kills</test.groups>
-      </properties>
-    </profile>
-    <!-- mvn -pl server -am test -Pconformance -Dtarget=http://host:port/eureka/: the conformance kit alone; without a
-         target, against a node of ours. -->
-    <profile>
-      <id>conformance</id>
-      <properties>
-        <test.groups>conformance</test.groups>
-      </properties>
+      <id>benchmarks</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <modules>
+        <module>server/reference</module>
+      </modules>
     </profile>
   </profiles>
 </project>

@@ -10,11 +10,6 @@
   <artifactId>rollcall-raft</artifactId>
   <name>Rollcall raft</name>
 
-  <properties>
-    <!-- Its tests wait for elections. -->
-    <test.forks>3</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.rollcall</groupId>

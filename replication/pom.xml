@@ -22,18 +22,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The simulator runs long enough to be worth compiling well. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jvm.flags}</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
   <profiles>
     <!-- Left out by -Dmaven.test.skip, and with it all that only tests download. -->
     <profile>
@@ -76,6 +64,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>system</id>
+      <properties>
+        <!-- Long runs of the simulator gain from the optimizing compiler. -->
+        <test.jvm.flags>-Xmx1g -XX:+UseSerialGC</test.jvm.flags>
+      </properties>
     </profile>
     <!-- mvn verify -Pfuzz -pl replication -am: the reader of messages between nodes against bytes of a fuzzer's making. -->
     <profile>

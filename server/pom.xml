@@ -11,12 +11,8 @@
   <name>Rollcall server</name>
 
   <properties>
-    <!-- Its tests wait more than those of the other modules. -->
-    <test.forks>4</test.forks>
-    <!-- Only the profile `browser` has what these are compiled with. -->
-    <browser.tests.excluded>**/*BrowserTest.java</browser.tests.excluded>
-    <interop.groups/>
-    <interop.excludedGroups>reference | interop | npm | namespaces | persistent | released | containers | archive</interop.excludedGroups>
+    <!-- Compiled only where Selenium is a dependency: in the profiles `system` and `checks`. -->
+    <browser.tests.excluded>**/page/**/*Browser*.java</browser.tests.excluded>
   </properties>
 
   <dependencies>
@@ -151,13 +147,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Rollcall is met as a process here, so its shaded jar has no place on the class path of the tests. -->
-          <forkCount>2</forkCount>
+          <forkCount>${test.forks}</forkCount>
+          <!-- The tests run the shaded jar in a process, so it stays off their class path. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <groups>${interop.groups}</groups>
-          <excludedGroups>${interop.excludedGroups}</excludedGroups>
           <properties>
-            <!-- Real clients mostly wait; those tests that ask for it wait side by side. -->
+            <!-- Only tests with @Execution(CONCURRENT) run side by side. -->
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled=true
               junit.jupiter.execution.parallel.config.strategy=fixed
@@ -172,7 +166,7 @@
             <spring.eureka.classpath>${project.basedir}/reference/target/spring-eureka.classpath</spring.eureka.classpath>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Dozens of nodes start beside each other here; that one rehearses is a test of its own. -->
+            <!-- The warm-up of dozens of nodes would take minutes. It has its own test. -->
             <ROLLCALL_START_WARM_UP>0s</ROLLCALL_START_WARM_UP>
           </environmentVariables>
         </configuration>
@@ -361,26 +355,21 @@
             </exclusion>
           </exclusions>
         </dependency>
-        <!-- The real server of the interop tests: only its place in the build order, nothing for the class path. -->
-        <dependency>
-          <groupId>io.rollcall</groupId>
-          <artifactId>rollcall-reference</artifactId>
-          <version>1</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
       </dependencies>
     </profile>
-    <!-- For the proof that the linters of the build reject what they should. -->
+    <!-- The linters also check the browser tests, and PlantedBugsTest runs the linters. -->
     <profile>
       <id>checks</id>
+      <properties>
+        <browser.tests.excluded>none</browser.tests.excluded>
+      </properties>
       <dependencies>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-chrome-driver</artifactId>
+          <version>${selenium.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>com.google.errorprone</groupId>
           <artifactId>error_prone_core</artifactId>
@@ -401,9 +390,8 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Looks at the page with a real browser: Debian's packages chromium and chromium-driver. -->
     <profile>
-      <id>browser</id>
+      <id>system</id>
       <properties>
         <browser.tests.excluded>none</browser.tests.excluded>
       </properties>
@@ -414,71 +402,21 @@
           <version>${selenium.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- The real Eureka server: only its place in the build order, nothing for the class path. -->
+        <dependency>
+          <groupId>io.rollcall</groupId>
+          <artifactId>rollcall-reference</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
-    </profile>
-    <!-- Runs the interop tests against a real Spring Cloud Eureka server, to show that the tests themselves are right. -->
-    <profile>
-      <id>reference</id>
-      <properties>
-        <interop.groups>reference</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Runs the tests in which our nodes live beside real Spring Cloud Eureka servers. -->
-    <profile>
-      <id>interop</id>
-      <properties>
-        <interop.groups>interop</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Runs npm's eureka-js-client against our server and against a real one: needs node, npm and a way to the packages. -->
-    <profile>
-      <id>npm</id>
-      <properties>
-        <interop.groups>npm</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Runs the process tests of a cluster on network namespaces whose packets nftables loses: as root, on Linux. -->
-    <profile>
-      <id>namespaces</id>
-      <properties>
-        <interop.groups>namespaces</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Runs the process tests of persistent entries that take long: full disks, pauses, cuts, members that change. -->
-    <profile>
-      <id>persistent</id>
-      <properties>
-        <interop.groups>persistent</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Runs nodes of the first release beside nodes of this version; -Dreleased.jar names their jar. -->
-    <profile>
-      <id>released</id>
-      <properties>
-        <interop.groups>released</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Starts three containers with Podman, of an image that docs/testing.md says how to build. -->
-    <profile>
-      <id>containers</id>
-      <properties>
-        <interop.groups>containers</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
-    </profile>
-    <!-- Starts nodes from the release archive, and Debian's Prometheus, which scrapes them. -->
-    <profile>
-      <id>archive</id>
-      <properties>
-        <interop.groups>archive</interop.groups>
-        <interop.excludedGroups/>
-      </properties>
     </profile>
     <!-- mvn verify -Pfuzz -pl server -am: the readers of registrations against bytes of a fuzzer's making. -->
     <profile>

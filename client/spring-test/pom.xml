@@ -88,65 +88,6 @@
         <targetPath>io/rollcall/spring/test</targetPath>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- These tests mostly start applications, which the fast compiler alone does sooner. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.awt.headless=true ${test.jvm.flags}</argLine>
-        </configuration>
-        <executions>
-          <!-- The contract has spring-retry, so these tests show that the starter repeats calls without it. -->
-          <execution>
-            <id>both-clients</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <excludedGroups>contract</excludedGroups>
-              <classpathDependencyExcludes>
-                <exclude>org.springframework.retry:spring-retry</exclude>
-              </classpathDependencyExcludes>
-            </configuration>
-          </execution>
-          <!-- The same test runs twice, and only the dependency differs. -->
-          <execution>
-            <id>contract-with-starter</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>contract</groups>
-              <reportNameSuffix>starter</reportNameSuffix>
-              <classpathDependencyExcludes>
-                <exclude>org.springframework.cloud:spring-cloud-netflix-eureka-client</exclude>
-                <exclude>com.netflix.eureka:eureka-client</exclude>
-              </classpathDependencyExcludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>contract-with-netflix</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>contract</groups>
-              <reportNameSuffix>netflix</reportNameSuffix>
-              <classpathDependencyExcludes>
-                <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
-              </classpathDependencyExcludes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>verify</id>
-            <goals>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
@@ -234,6 +175,66 @@
           </exclusions>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <!-- The contract has spring-retry, so these tests show that the starter repeats calls without it. -->
+              <execution>
+                <id>both-clients</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <excludedGroups>contract</excludedGroups>
+                  <classpathDependencyExcludes>
+                    <exclude>org.springframework.retry:spring-retry</exclude>
+                  </classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <!-- The same test runs twice, and only the dependency differs. -->
+              <execution>
+                <id>contract-with-starter</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>contract</groups>
+                  <reportNameSuffix>starter</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>org.springframework.cloud:spring-cloud-netflix-eureka-client</exclude>
+                    <exclude>com.netflix.eureka:eureka-client</exclude>
+                  </classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>contract-with-netflix</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <configuration>
+                  <groups>contract</groups>
+                  <reportNameSuffix>netflix</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>io.rollcall:rollcall-spring-boot-starter</exclude>
+                  </classpathDependencyExcludes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>verify</id>
+                <goals>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- The same tests with other versions of Spring Boot. The script `matrix` runs all. -->
     <profile>

@@ -140,9 +140,8 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Installs a clone of this checkout, builds the sample with it, and runs it on two versions of Spring Boot. -->
     <profile>
-      <id>sample</id>
+      <id>system</id>
       <build>
         <plugins>
           <plugin>

@@ -54,7 +54,7 @@
         <executions>
           <execution>
             <id>class-path</id>
-            <!-- Not before, so that builds which only test do not download it; the benchmarks want it after `mvn package`. -->
+            <!-- Not before, so that builds which only test do not download it; the benchmarks need it after `package`. -->
             <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>

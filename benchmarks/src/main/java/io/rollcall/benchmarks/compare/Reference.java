@@ -69,15 +69,16 @@ final class Reference {
      */
     static Reference find(Path list, Path directory) throws IOException {
         if (!Files.exists(list)) {
-            throw new IOException(
-                    list + " with the class path of a Spring Cloud Eureka server is missing: `mvn package` writes it"
-                            + " (module server/reference); run from the root of the project, or set the path with"
-                            + " --reference FILE");
+            throw new IOException(list
+                    + " with the class path of a Spring Cloud Eureka server is missing: `mvn -DskipTests package` writes it"
+                    + " (module server/reference); run from the root of the project, or set the path with"
+                    + " --reference FILE");
         }
         String jars = Files.readString(list).strip();
         for (String jar : jars.split(File.pathSeparator, -1)) {
             if (!Files.exists(Path.of(jar))) {
-                throw new IOException(jar + ", which is listed in " + list + ", is missing: run `mvn package` again");
+                throw new IOException(
+                        jar + ", which is listed in " + list + ", is missing: run `mvn -DskipTests package` again");
             }
         }
         for (Class<?> main : List.of(SpringEureka.class, SpringReader.class)) {

@@ -68,7 +68,7 @@ class ReportTest {
     void a_missing_reference_server_is_reported_with_instructions(@TempDir Path directory) {
         assertThatThrownBy(() -> Reference.find(directory.resolve("no.classpath"), directory))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("mvn package")
+                .hasMessageContaining("mvn -DskipTests package")
                 .hasMessageContaining("--reference");
     }
 

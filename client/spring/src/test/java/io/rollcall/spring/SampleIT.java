@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.opentest4j.TestAbortedException;
  * Runs the sample on each version of Spring Boot and Java that the starter supports, at a plain node and at a secured
  * one. {@code -Dcell=4.2.1,25,secured} names one combination, and {@code -Dcell=25} all with Java 25.
  */
+@Tag("system")
 class SampleIT {
     @TempDir
     private static Path folder = Path.of(".");

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Rollcall's client library watches three real nodes while they are killed and restarted. It continues where it was,
  * and never loses a live instance. Each test leaves the nodes as it found them.
  */
-@Tag("waiting")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
 class ClientWatchIT {
     private static final Duration LEASE = Duration.ofSeconds(6);
 

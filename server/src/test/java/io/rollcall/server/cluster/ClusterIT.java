@@ -3,7 +3,7 @@ package io.rollcall.server.cluster;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests on loopback, with proxies as links. */
-@Tag("waiting")
+@Tag("system")
 class ClusterIT extends ClusterContract {
     @Override
     Network network() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the tests on Linux network namespaces with packet loss. {@code mvn verify -pl server -am -Pnamespaces}. */
-@Tag("namespaces")
+@Tag("system")
 class ClusterNamespacesIT extends ClusterContract {
     @BeforeAll
     static void requireNamespaces() {

@@ -16,10 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code rollcall demo --nodes 3}: three processes that start and end together. */
+@Tag("system")
 class DemoClusterIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Pattern NODE = Pattern.compile("node ([abc]) +pid (\\d+) +(http://localhost:\\d+/)");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stack trace, and each warning says what to do: a busy machine causes some. {@code mvn verify -pl server -am
  * -Ppersistent}.
  */
-@Tag("persistent")
+@Tag("system")
 class NodeLogsIT {
     /** What a node prints for the person who started it, and the test kit when the process ends. */
     private static final Pattern OTHERS = Pattern.compile(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a real node without peers. The first persistent entry starts its Raft engine. After a restart, its first
  * answer contains all entries.
  */
-@Tag("waiting")
+@Tag("system")
 class PersistentAloneIT {
     /** Exceeds the time that the first write may wait for the engine. */
     private static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests three real nodes, each with its own directory. All nodes receive each acknowledged change, whichever node is
  * killed, and ephemeral clients see no error.
  */
-@Tag("waiting")
+@Tag("system")
 class PersistentClusterIT {
     private static final int WRITERS = 4;
     private static final int CLIENTS = 30;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The disk of the log is full or read-only. Persistent writes report this, and everything else continues. {@code mvn
  * verify -pl server -am -Ppersistent}, as root.
  */
-@Tag("persistent")
+@Tag("system")
 class PersistentDiskIT {
     private static final int CLIENTS = 30;
     private static final Duration PATIENCE = Duration.ofSeconds(20);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No acknowledged entry may be lost. While at least one node runs, it must answer its clients without an error. {@code
  * mvn verify -pl server -am -Ppersistent -Dkills=50}.
  */
-@Tag("persistent")
+@Tag("system")
 class PersistentKillsIT {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final long SEED = Long.getLong("seed", 1);

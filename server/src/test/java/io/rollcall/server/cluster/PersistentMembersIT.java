@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Members are replaced, lose their data, move, and authenticate by certificates. The tests use the operators' commands
  * while clients write. {@code mvn verify -pl server -am -Ppersistent}.
  */
-@Tag("persistent")
+@Tag("system")
 class PersistentMembersIT {
     private static final int CLIENTS = 30;
     private static final Duration LONG = PersistentCluster.LONG;

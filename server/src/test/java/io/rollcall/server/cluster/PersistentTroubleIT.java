@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests with a suspended leader, an isolated leader, and no leader. Consistent reads are never stale, a minority
  * accepts no writes, and ephemeral instances are not affected. {@code mvn verify -pl server -am -Ppersistent}.
  */
-@Tag("persistent")
+@Tag("system")
 class PersistentTroubleIT {
     private static final int CLIENTS = 60;
     /** Time-out that exceeds all pauses in these tests. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replaces nodes of the first release by this release, one after the other. Their configuration has a setting that the
  * first release misread.
  */
-@Tag("released")
+@Tag("system")
 class SettingsOfTheFirstReleaseIT {
     private static final LedgerEntry ENTRY = new LedgerEntry("kept", 7);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a suspended node and a killed one, with clients that have a long time-out. */
-@Tag("waiting")
+@Tag("system")
 class SilentNodeIT {
     private static final Duration LEASE = Duration.ofSeconds(6);
     private static final Duration PATIENCE = Duration.ofSeconds(16);

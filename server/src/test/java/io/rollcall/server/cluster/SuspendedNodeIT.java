@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * minutes before they use another node, and the other nodes must list all of them during that time. {@code
  * -Dsuspended.seconds=N} sets how long the node is suspended; below 100 s no default lease ends.
  */
-@Tag("interop")
+@Tag("system")
 class SuspendedNodeIT {
     private static final int SUSPENDED_SECONDS = Integer.getInteger("suspended.seconds", 300);
     private static final int APPLICATIONS = 6;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts the three nodes of the Compose file with Podman, with the user, limits and volumes of that file. They share the
  * network of this machine, so each has another port.
  */
-@Tag("containers")
+@Tag("system")
 class ContainersIT {
     private static final Duration START = Duration.ofMinutes(3);
     private static final Pattern SECRET = Pattern.compile("clients:[\\w-]{43}");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes as the Kubernetes manifests and their guide start them: secured, and known to each other by the names of
  * their pods. A pod that restarts has another address.
  */
-@Tag("persistent")
+@Tag("system")
 class MovedPodsIT {
     private static final Pattern SECRET = Pattern.compile("(?<![\\w-])[\\w-]{43}(?![\\w-])");
 

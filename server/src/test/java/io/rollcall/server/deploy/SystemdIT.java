@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Installs a node with the commands of docs/install.md in a Debian system that systemd runs, in namespaces of its own. The
  * system property {@code systemd.tree} names the folder with the system, which does not change.
  */
-@Tag("archive")
+@Tag("system")
 class SystemdIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final String READY =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling upgrade and its reversal: nodes of the first release and of this version have the same instances. */
-@Tag("released")
+@Tag("system")
 class BesideTheFirstReleaseIT {
     private static final String PLAIN_CLASS = "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo";
     private static final String AMAZON_CLASS = "com.netflix.appinfo.AmazonInfo";

@@ -4,10 +4,12 @@ import io.rollcall.server.interop.SpringClient.Transport;
 import io.rollcall.testkit.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Spring's client at a node without deltas, with a base URL as many tutorials have it: with two slashes. */
+@Tag("system")
 class DisabledDeltaIT {
     @SuppressWarnings("NullAway.Init") // set before all tests
     @AutoClose

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds a node to a secured cluster with the commands of docs/cluster.md and those that {@code init} prints. */
-@Tag("persistent")
+@Tag("system")
 class FourthNodeIT {
     private static final Guide GUIDE = new Guide(Path.of("..", "docs", "cluster.md"));
     private static final Duration PATIENCE = Duration.ofMinutes(3);

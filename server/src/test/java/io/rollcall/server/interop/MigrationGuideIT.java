@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the migration guide against real Spring Cloud Eureka servers and Rollcall nodes, with a fleet of
  * live clients. Each step is done, reversed as the guide describes, and done again.
  */
-@Tag("interop")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
 class MigrationGuideIT {
     private static final Guide GUIDE = new Guide(Path.of("..", "docs", "migration.md"));
     private static final TreeSet<String> DONE = new TreeSet<>();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two real Spring Cloud Eureka servers and two Rollcall nodes: a change at any member reaches all others. */
-@Tag("interop")
+@Tag("system")
 class MixedClusterIT {
     private static final Duration LONG_LEASE = Duration.ofSeconds(90);
     private static final Duration LEASE = Duration.ofSeconds(6);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * instance is missing at any poll, and after the last change all four have the same content. {@code
  * -Dmixed.seconds=300} sets the duration.
  */
-@Tag("interop")
+@Tag("system")
 class MixedLoadIT {
     private static final int CLIENTS = 1_000;
     private static final Duration BETWEEN_CHANGES = Duration.ofMillis(100);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A migration from two Spring Cloud Eureka servers to two Rollcall nodes and back, with 50 clients and two applications
  * that use Spring Cloud's own client. At every moment, every ready server lists all of them.
  */
-@Tag("interop")
+@Tag("system")
 class MixedMigrationIT {
     private static final int CLIENTS = 50;
     private static final Duration LEASE = Duration.ofSeconds(6);

@@ -2,12 +2,14 @@ package io.rollcall.server.interop;
 
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Netflix's client with Rollcall. The additional tests are here because a real Spring server fails them; {@link
  * NetflixClientReferenceIT} shows why.
  */
+@Tag("system")
 class NetflixClientIT extends NetflixClientContract {
     @Test
     void a_client_the_server_lost_registers_again() {

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("reference")
 @AgainstEureka
+@Tag("system")
 class NetflixClientReferenceIT extends NetflixClientContract {
     /**
      * Spring adds an error document to the 404 of a refused renewal. This client parses any body as an instance, fails,

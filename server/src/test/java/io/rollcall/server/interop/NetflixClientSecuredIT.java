@@ -2,6 +2,6 @@ package io.rollcall.server.interop;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("interop")
 @AgainstSecuredNode
+@Tag("system")
 class NetflixClientSecuredIT extends NetflixClientContract {}

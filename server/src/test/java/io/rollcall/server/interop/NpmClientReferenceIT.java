@@ -2,6 +2,6 @@ package io.rollcall.server.interop;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("npm")
 @AgainstEureka
+@Tag("system")
 class NpmClientReferenceIT extends NpmClientContract {}

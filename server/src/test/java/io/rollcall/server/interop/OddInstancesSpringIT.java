@@ -8,10 +8,12 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import java.net.URI;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rollcall corrects instances that an unmodified Spring client could otherwise not parse or find. */
+@Tag("system")
 class OddInstancesSpringIT {
     /** Registration of an EC2 instance by hudl/fargo: a data centre named Amazon without its class. */
     private static final String GO =

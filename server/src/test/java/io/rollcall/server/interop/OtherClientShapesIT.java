@@ -1,3 +1,6 @@
 package io.rollcall.server.interop;
 
+import org.junit.jupiter.api.Tag;
+
+@Tag("system")
 class OtherClientShapesIT extends OtherClientShapesContract {}

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An unmodified Spring Cloud application that requests persistence with one property. Its entry survives a crash of the
  * application and of the server, and ends when the application cancels it.
  */
-@Tag("waiting")
+@Tag("system")
 class PersistentSpringClientIT {
     private static final String PERSISTENT = "eureka.instance.metadata-map.rollcall.ephemeral=false";
     private static final String SHORT_LEASE = "eureka.instance.lease-expiration-duration-in-seconds=2";

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * A rolling upgrade of the members of a Raft group from the release that {@code released.jar} names, and a rollback. Members
  * of the first release speak gRPC; those of the second one send no checksums and no identity.
  */
-@Tag("released")
+@Tag("system")
 class PersistentUpgradeIT {
     private static final Logger log = LoggerFactory.getLogger(PersistentUpgradeIT.class);
     private static final int NODES = 3;

@@ -2,5 +2,5 @@ package io.rollcall.server.interop;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("interop")
+@Tag("system")
 class PythonClientIT extends PythonClientContract {}

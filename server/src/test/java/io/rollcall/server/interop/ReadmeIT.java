@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the README in a shell, from top to bottom, as printed except for the build and the ports. */
+@Tag("system")
 class ReadmeIT {
     private static final Guide README = new Guide(Path.of("..", "README.md"));
     private static final Duration PATIENCE = Duration.ofMinutes(2);

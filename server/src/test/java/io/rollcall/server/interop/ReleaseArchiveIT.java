@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts three secured nodes from the release archive, and watches them with Prometheus, as the guides say. Then it kills
  * one and follows the runbook.
  */
-@Tag("archive")
+@Tag("system")
 class ReleaseArchiveIT {
     private static final Path DOCS = Path.of("..", "docs");
     private static final Guide METRICS = new Guide(DOCS.resolve("monitoring.md"));

@@ -1,4 +1,7 @@
 package io.rollcall.server.interop;
 
+import org.junit.jupiter.api.Tag;
+
 @AgainstEureka
+@Tag("system")
 class RollcallClientAtEurekaIT extends RollcallClientContract {}

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Eureka server and a secured node replicate to each other. */
-@Tag("interop")
+@Tag("system")
 class SecuredEurekaPeerIT {
     @Test
     void changes_at_either_side_reach_the_other(@TempDir Path folder) {

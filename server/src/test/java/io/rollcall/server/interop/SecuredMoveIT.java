@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Secures a running cluster with the steps of the security page, and undoes them, while 50 clients renew and read. None
  * of their requests may fail.
  */
+@Tag("system")
 class SecuredMoveIT {
     private static final List<String> NAMES = List.of("a", "b", "c");
 
@@ -143,13 +144,11 @@ class SecuredMoveIT {
     }
 
     @Test
-    @Tag("interop")
     void nodes_of_this_version() throws IOException {
         secureAndGoBack(RollcallProcess.program());
     }
 
     @Test
-    @Tag("released")
     void nodes_of_the_first_release() throws IOException {
         secureAndGoBack(RollcallProcess.releasedProgram());
     }

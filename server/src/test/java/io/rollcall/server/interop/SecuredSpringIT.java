@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** An unchanged Spring Cloud application at a secured node, with the lines that {@code rollcall init} prints. */
 @AgainstSecuredNode
 @ExtendWith(ServerOfClass.class)
+@Tag("system")
 class SecuredSpringIT {
     private static SpringClient start(String url, String app, Transport transport, SecuredSetup setup) {
         return SpringClient.start(

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the security page in a shell, as printed except for hosts, ports and secrets. {@code
  * SecuredMoveIT} runs the steps that secure a running cluster.
  */
+@Tag("system")
 class SecurityGuideIT {
     static final Guide GUIDE = new Guide(Path.of("..", "docs", "security.md"));
 

@@ -2,6 +2,6 @@ package io.rollcall.server.interop;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("reference")
 @AgainstEureka
+@Tag("system")
 class SpringClientReferenceIT extends SpringClientContract {}

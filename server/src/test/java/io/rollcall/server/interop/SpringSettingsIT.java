@@ -14,7 +14,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 
 /** The Spring settings of docs/eureka-clients.md do what that page says. */
-@Tag("interop")
+@Tag("system")
 class SpringSettingsIT {
     @ParameterizedTest
     @CsvSource({"false,rest-template-timeout", "true,restclient.timeout"})

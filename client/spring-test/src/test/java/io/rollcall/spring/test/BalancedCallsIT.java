@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,7 @@ import org.springframework.web.reactive.function.client.WebClient;
             "spring.cloud.rollcall.enabled=false"
         })
 @WithRollcall(register = true)
+@Tag("system")
 class BalancedCallsIT {
     private static final String BODY = "one tea";
     private static final ClientHttpRequestFactory JDK = new JdkClientHttpRequestFactory();

@@ -72,6 +72,7 @@ import org.springframework.web.client.RestClient;
 @Tag("contract")
 @WithRollcall
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class ContractIT {
     private static final JdkClientHttpRequestFactory JDK = new JdkClientHttpRequestFactory();
 

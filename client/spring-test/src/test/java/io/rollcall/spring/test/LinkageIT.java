@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -21,6 +22,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.util.ReflectionUtils;
 
 /** The starter is compiled once, for several versions of Spring. A call that no other test makes must link too. */
+@Tag("system")
 class LinkageIT {
     private final Set<String> found = new TreeSet<>();
     private final Set<String> missing = new TreeSet<>();

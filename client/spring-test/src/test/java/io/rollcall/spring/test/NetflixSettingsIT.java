@@ -12,11 +12,13 @@ import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.mock.env.MockEnvironment;
 
 /** Walks the configuration metadata of the Netflix client on the class path, so that no setting is forgotten. */
+@Tag("system")
 class NetflixSettingsIT {
     /** @param key the name, with an entry if the setting is a map */
     record Setting(String name, String key, String value) {}

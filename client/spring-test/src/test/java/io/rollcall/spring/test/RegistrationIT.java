@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 /** What the registry shows of an application with the starter while that starts, runs and stops. */
 @WithRollcall
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("system")
 class RegistrationIT {
     private final TestRegistry registry;
     private final HttpTarget server;

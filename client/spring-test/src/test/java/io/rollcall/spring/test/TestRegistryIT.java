@@ -7,10 +7,12 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The registry in a test without Spring. */
 @WithRollcall
+@Tag("system")
 class TestRegistryIT {
     @RepeatedTest(2)
     void instances_of_a_test_leave_after_it(TestRegistry registry) {

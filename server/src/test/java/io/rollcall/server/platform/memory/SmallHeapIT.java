@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes with small heaps, and the garbage collector of the start script. {@code -Dseed} varies the loads. */
-@Tag("persistent")
+@Tag("system")
 class SmallHeapIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
