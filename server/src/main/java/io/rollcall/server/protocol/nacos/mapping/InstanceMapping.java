@@ -1,0 +1,148 @@
+package io.rollcall.server.protocol.nacos.mapping;
+
+import io.rollcall.client.model.DataCenter;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.Labels;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Links;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.WritableText;
+import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.health.spec.CheckSpec;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Translates instances between Nacos and the registry. docs/nacos.md lists what is lost. */
+public final class InstanceMapping {
+    /** Metadata that tells operators by which protocol an instance registered. */
+    public static final String PROTOCOL = "rollcall.protocol";
+
+    private static final String WEIGHT = "nacos.weight";
+    private static final String CLUSTER = "nacos.cluster";
+
+    /** Spring Cloud Alibaba marks the port of HTTPS with this metadata. */
+    private static final String SECURE = "secure";
+
+    private static final String BEAT_INTERVAL = "preserved.heart.beat.interval";
+    private static final String BEAT_TIMEOUT = "preserved.heart.beat.timeout";
+
+    /** Metadata that carries fields or belongs to the registry. Nacos clients neither set nor see it. */
+    private static final Set<String> RESERVED =
+            Set.of(PROTOCOL, WEIGHT, CLUSTER, "@class", ConsistencyRules.MARK, CheckSpec.REGISTERED_FROM);
+
+    private InstanceMapping() {}
+
+    /**
+     * The instance of the registry, without its namespace. It has the lease of a client that sends beats, and the
+     * {@code lastDirtyTimestamp} 0.
+     *
+     * @throws InvalidInstanceException if the registry cannot hold the instance
+     */
+    public static Instance toRegistry(ServiceName service, NacosInstance from) {
+        Map<String, String> metadata = unreserved(from.metadata());
+        if (metadata.keySet().stream().anyMatch(String::isBlank)) {
+            throw new InvalidInstanceException("metadata has an entry without a name");
+        }
+        if (from.weight() != 1) {
+            metadata.put(WEIGHT, Double.toString(from.weight()));
+        }
+        if (!from.cluster().equals(NacosInstance.DEFAULT_CLUSTER)) {
+            metadata.put(CLUSTER, from.cluster());
+        }
+        metadata.put(PROTOCOL, "nacos");
+        WritableText.requirePairs("metadata", metadata);
+        boolean isSecure = Boolean.parseBoolean(metadata.get(SECURE));
+        return new Instance(
+                key(service, from),
+                true,
+                from.ip(),
+                from.ip(),
+                status(from),
+                new Port(from.port(), !isSecure),
+                new Port(isSecure ? from.port() : 443, isSecure),
+                DataCenter.MY_OWN,
+                new LeaseTerms(seconds(metadata, BEAT_INTERVAL, 5), seconds(metadata, BEAT_TIMEOUT, 15)),
+                metadata,
+                Links.NONE,
+                new Vips(service.vip(), service.vip()),
+                Labels.NONE,
+                0);
+    }
+
+    /** The key of an instance, without its namespace. */
+    public static InstanceKey key(ServiceName service, NacosInstance instance) {
+        return new InstanceKey(service.vip(), instance.id()).requireAddressable();
+    }
+
+    /** Eureka clients know no weights, so the weight 0 must take the instance out of service. */
+    private static InstanceStatus status(NacosInstance instance) {
+        if (!instance.enabled() || instance.weight() == 0) {
+            return InstanceStatus.OUT_OF_SERVICE;
+        }
+        return instance.healthy() ? InstanceStatus.UP : InstanceStatus.DOWN;
+    }
+
+    /** Reads metadata in milliseconds, and rounds it up. */
+    private static int seconds(Map<String, String> metadata, String name, int fallback) {
+        String millis = metadata.get(name);
+        if (millis == null) {
+            return fallback;
+        }
+        if (!millis.strip().matches("0*[1-9][0-9]{0,8}")) {
+            throw new InvalidInstanceException(
+                    "metadata " + name + " is '" + Excerpt.of(millis) + "'; use a number of milliseconds above 0");
+        }
+        return (Integer.parseInt(millis.strip()) + 999) / 1_000;
+    }
+
+    /**
+     * The instance as Nacos clients see it. Empty if its address is neither an IP address nor a host name.
+     *
+     * @param from with its effective status
+     */
+    public static Optional<NacosInstance> toNacos(Instance from, boolean ephemeral) {
+        Map<String, String> metadata = unreserved(from.metadata());
+        boolean isSecure = !from.port().enabled() && from.securePort().enabled();
+        if (isSecure) {
+            metadata.put(SECURE, "true");
+        }
+        String cluster = from.metadata().getOrDefault(CLUSTER, "");
+        try {
+            return Optional.of(new NacosInstance(
+                    from.ipAddr(),
+                    (isSecure ? from.securePort() : from.port()).number(),
+                    NacosInstance.isCluster(cluster) ? cluster : "",
+                    weight(from.metadata().get(WEIGHT)),
+                    from.status() == InstanceStatus.UP,
+                    from.status() != InstanceStatus.OUT_OF_SERVICE,
+                    ephemeral,
+                    metadata));
+        } catch (InvalidInstanceException noAddress) {
+            return Optional.empty();
+        }
+    }
+
+    /** Any client can write this metadata, and a wrong value must not break the list of its service. */
+    private static double weight(@Nullable String text) {
+        try {
+            double weight = text == null ? 1 : Double.parseDouble(text);
+            return weight >= 0 ? weight : 1;
+        } catch (NumberFormatException noNumber) {
+            return 1;
+        }
+    }
+
+    private static Map<String, String> unreserved(Map<String, String> metadata) {
+        Map<String, String> copy = new LinkedHashMap<>(metadata);
+        RESERVED.forEach(copy::remove);
+        return copy;
+    }
+}

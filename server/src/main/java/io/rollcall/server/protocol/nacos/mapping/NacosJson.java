@@ -1,0 +1,52 @@
+package io.rollcall.server.protocol.nacos.mapping;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.client.model.InvalidInstanceException;
+import java.io.IOException;
+import java.util.Map;
+
+/** Reads and writes instances in the format of Nacos. */
+public final class NacosJson {
+    private NacosJson() {}
+
+    /**
+     * Reads an element of {@code hosts}, the instance of a request, a beat, or the parameters of an HTTP request.
+     *
+     * @throws InvalidInstanceException if a value is not allowed
+     * @throws io.rollcall.client.wire.MalformedDocumentException if a field has the wrong type
+     */
+    public static NacosInstance read(Fields fields) {
+        if (fields.text("port").isEmpty()) {
+            throw new InvalidInstanceException("port is missing");
+        }
+        return new NacosInstance(
+                fields.text("ip"),
+                fields.integer("port", 0),
+                fields.text(fields.has("clusterName") ? "clusterName" : "cluster"),
+                fields.number("weight", 1),
+                fields.flag("healthy", true),
+                fields.flag(fields.has("enabled") ? "enabled" : "enable", true),
+                fields.flag("ephemeral", true),
+                fields.pairs("metadata"));
+    }
+
+    /** Writes the fields of an instance into the current object. */
+    public static void write(JsonGenerator json, ServiceName service, NacosInstance instance) throws IOException {
+        json.writeStringField(
+                "instanceId",
+                instance.ip() + "#" + instance.port() + "#" + instance.cluster() + "#" + service.grouped());
+        json.writeStringField("ip", instance.ip());
+        json.writeNumberField("port", instance.port());
+        json.writeNumberField("weight", instance.weight());
+        json.writeBooleanField("healthy", instance.healthy());
+        json.writeBooleanField("enabled", instance.enabled());
+        json.writeBooleanField("ephemeral", instance.ephemeral());
+        json.writeStringField("clusterName", instance.cluster());
+        json.writeStringField("serviceName", service.grouped());
+        json.writeObjectFieldStart("metadata");
+        for (Map.Entry<String, String> pair : instance.metadata().entrySet()) {
+            json.writeStringField(pair.getKey(), pair.getValue());
+        }
+        json.writeEndObject();
+    }
+}
