@@ -187,9 +187,9 @@ final class ArchitectureRules {
             // Deadlines of connections, which Grizzly keeps by the same clock.
             "io.rollcall.server.platform.http.wire.StrictCodec",
             "io.rollcall.server.platform.http.HttpServer",
-            "io.rollcall.server.node.RegistryNode",
+            "io.rollcall.server.node.Node",
             "io.rollcall.server.platform.logging.Logging",
-            "io.rollcall.server.node.Membership",
+            "io.rollcall.server.protocol.peers.Membership",
             "io.rollcall.server.node.Persistence",
             "io.rollcall.server.node.EntryHealthChecks",
             "io.rollcall.server.protocol.peers.PeerHttpClient",

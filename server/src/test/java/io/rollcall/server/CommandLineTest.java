@@ -2,7 +2,7 @@ package io.rollcall.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -90,7 +90,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(strings = {"serve", "demo"})
     void a_port_that_is_taken_ends_with_2_and_one_line(String command) throws IOException {
-        try (RegistryNode other = new RegistryNode(Config.of(Map.of("port", "0", "shutdown.grace", "0ms")))) {
+        try (Node other = new Node(Config.of(Map.of("port", "0", "shutdown.grace", "0ms")))) {
             other.start();
 
             CommandRun ended = CommandRun.of(command, "--port", String.valueOf(other.port()));

@@ -7,6 +7,7 @@ import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.StoreStatus;
 import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.persistent.EntryHeap;
 import java.security.SecureRandom;
 import java.time.InstantSource;

@@ -4,6 +4,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
+import io.rollcall.server.protocol.peers.Membership;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

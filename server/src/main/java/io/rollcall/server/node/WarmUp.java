@@ -108,7 +108,7 @@ public final class WarmUp implements AutoCloseable {
     }
 
     private void run() {
-        try (RegistryNode node = new RegistryNode(Config.of(SETTINGS))) {
+        try (Node node = new Node(Config.of(SETTINGS))) {
             node.start();
             try (WarmUpClient client = new WarmUpClient(node.port(), ANSWER_TIMEOUT)) {
                 int answered = 0;

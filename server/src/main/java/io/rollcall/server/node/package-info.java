@@ -1,5 +1,5 @@
 /**
- * Wiring of a node. {@link io.rollcall.server.node.RegistryNode} puts the parts together and passes them the real
+ * Wiring of a node. {@link io.rollcall.server.node.Node} puts the parts together and passes them the real
  * clocks, threads and random numbers.
  */
 @NullMarked

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A complete node in this process, on a free port unless its settings name one. */
 public class RunningNode implements HttpTarget, AutoCloseable {
-    public final RegistryNode node;
+    public final Node node;
 
     /** @param settings each of the form {@code key=value} */
     public RunningNode(String... settings) {
@@ -22,7 +22,7 @@ public class RunningNode implements HttpTarget, AutoCloseable {
     }
 
     public RunningNode(Map<String, String> settings) {
-        this(new RegistryNode(config(settings)));
+        this(new Node(config(settings)));
     }
 
     /** Starts a node with a warm-up of its own. */
@@ -31,10 +31,10 @@ public class RunningNode implements HttpTarget, AutoCloseable {
     }
 
     RunningNode(WarmUp warmUp, Map<String, String> settings) {
-        this(new RegistryNode(config(settings), warmUp));
+        this(new Node(config(settings), warmUp));
     }
 
-    private RunningNode(RegistryNode node) {
+    private RunningNode(Node node) {
         this.node = node;
         try {
             node.start();

@@ -5,7 +5,7 @@ import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
-import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -81,7 +81,7 @@ public record DemoCommand(Map<String, String> environment) implements Command {
     }
 
     private static int runNode(Config config, PrintWriter out) {
-        RegistryNode node = NodeProcess.start(config, WarmUp.NONE);
+        Node node = NodeProcess.start(config, WarmUp.NONE);
         Demo demo = create(node, Demo.Share.ALL);
         String url = NodeProcess.url(config, node.port());
         if (config.isLoopback()) {
@@ -106,7 +106,7 @@ public record DemoCommand(Map<String, String> environment) implements Command {
     }
 
     /** Creates the sample services of a node, and closes both when the process ends. */
-    static Demo create(RegistryNode node, Demo.Share share) {
+    static Demo create(Node node, Demo.Share share) {
         System.setProperty(PageResource.DEMO, "true");
         ThreadLoop loop = new ThreadLoop("demo");
         Demo demo = new Demo(

@@ -5,7 +5,7 @@ import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
-import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -38,7 +38,7 @@ public record DemoNodeCommand(Map<String, String> environment) implements Comman
     @Override
     public int run(ParseResult parsed, Console console) {
         Config config = GivenSettings.of(parsed, environment).config();
-        RegistryNode node = NodeProcess.start(config, WarmUp.NONE);
+        Node node = NodeProcess.start(config, WarmUp.NONE);
         // The other log lines are off by default.
         NodeProcess.setLogLevel(Demo.class.getName(), Level.INFO);
         Demo demo = DemoCommand.create(node, Demo.Share.parse(parsed.matchedOptionValue(SHARE, "1/1")));

@@ -4,6 +4,7 @@ import io.rollcall.raft.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,6 +8,7 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
+import io.rollcall.server.protocol.Finding;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

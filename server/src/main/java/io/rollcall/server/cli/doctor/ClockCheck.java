@@ -2,6 +2,7 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.replication.ReplicaSettings;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.protocol.Finding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Finding;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.rollcall.server.cli.doctor;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

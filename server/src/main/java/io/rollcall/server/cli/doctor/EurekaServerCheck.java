@@ -6,6 +6,7 @@ import io.rollcall.server.cli.migration.RegistryAddress;
 import io.rollcall.server.cli.migration.RegistryHttp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Finding;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

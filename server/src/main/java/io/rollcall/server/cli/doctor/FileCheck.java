@@ -11,6 +11,7 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.platform.tls.TlsFiles;
+import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.rollcall.server.cli.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 

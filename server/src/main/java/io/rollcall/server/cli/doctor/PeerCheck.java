@@ -4,6 +4,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.PeerGreeting;
 import java.io.IOException;
 import java.net.ConnectException;

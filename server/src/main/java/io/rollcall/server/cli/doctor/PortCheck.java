@@ -6,6 +6,7 @@ import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

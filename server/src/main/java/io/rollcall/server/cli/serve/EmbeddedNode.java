@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.serve;
 
 import ch.qos.logback.classic.Level;
-import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ public final class EmbeddedNode implements IntSupplier {
         java.util.logging.Level before = libraries.getLevel();
         libraries.setLevel(java.util.logging.Level.SEVERE);
         try {
-            RegistryNode node = new RegistryNode(Config.of(Map.of("bind", "127.0.0.1", "port", "0")));
+            Node node = new Node(Config.of(Map.of("bind", "127.0.0.1", "port", "0")));
             node.start();
             return node.port();
         } catch (IOException failed) {

@@ -2,7 +2,7 @@ package io.rollcall.server.cli.serve;
 
 import ch.qos.logback.classic.Level;
 import io.rollcall.server.node.HttpAddress;
-import io.rollcall.server.node.RegistryNode;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Exposure;
@@ -24,7 +24,7 @@ public final class NodeProcess {
     private NodeProcess() {}
 
     /** @throws UncheckedIOException if the node cannot listen on its address now; the message says what to do */
-    public static RegistryNode start(Config config, WarmUp warmUp) {
+    public static Node start(Config config, WarmUp warmUp) {
         if (config.get(Keys.LOG_FORMAT).equals("json")) {
             Logging.writeJson();
         }
@@ -35,7 +35,7 @@ public final class NodeProcess {
         }
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
-        RegistryNode node = new RegistryNode(config, warmUp);
+        Node node = new Node(config, warmUp);
         try {
             node.start();
             return node;

@@ -2,8 +2,8 @@ package io.rollcall.server.cli.serve;
 
 import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RaftConfig;
-import io.rollcall.server.node.RegistryNode;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -27,7 +27,7 @@ public record ServeCommand(Map<String, String> environment) implements Command {
         Config config = GivenSettings.of(parsed, environment).config();
         // The start of a Raft member creates a log, so look first.
         String data = dataDirectory(config);
-        RegistryNode node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));
+        Node node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));
         NodeProcess.closeAtExit(node::close);
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);

@@ -2,6 +2,9 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.ReplicationCounters;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;

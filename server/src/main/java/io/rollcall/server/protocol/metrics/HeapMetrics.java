@@ -1,5 +1,8 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 

@@ -4,6 +4,9 @@ import io.rollcall.replication.Replica;
 import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.ReplicationCounters;
 import io.rollcall.replication.lease.Protection;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 
 /** Leases that were renewed, that ended, and those that self-preservation keeps. */
 record LeaseMetrics(Replica replica) implements MetricGroup {

@@ -11,6 +11,8 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

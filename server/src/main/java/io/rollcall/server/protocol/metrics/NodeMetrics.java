@@ -2,6 +2,8 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.NodeState;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 
 /** Version and readiness of the node. */
 record NodeMetrics(NodeState state) implements MetricGroup {

@@ -2,6 +2,9 @@ package io.rollcall.server.protocol.metrics;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -2,6 +2,9 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.StoreStatus;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 
 /** The Raft group of the persistent entries. Without samples on a node that has none. */

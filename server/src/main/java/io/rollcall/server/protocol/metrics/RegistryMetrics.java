@@ -2,6 +2,9 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.util.Locale;

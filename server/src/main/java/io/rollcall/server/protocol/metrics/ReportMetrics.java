@@ -1,6 +1,10 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.server.protocol.v1.ClusterReport;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.protocol.eureka.servers.EurekaMetrics;
+import io.rollcall.server.protocol.peers.ClusterMetrics;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 

@@ -2,6 +2,9 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.RouteTimes;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 
 /** Number and duration of the requests of each route. */
 record RequestMetrics(RequestTimes times) implements MetricGroup {

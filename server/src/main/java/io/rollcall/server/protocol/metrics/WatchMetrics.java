@@ -1,5 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.watch.WatchHub;
 
 /** The clients that watch the registry. */

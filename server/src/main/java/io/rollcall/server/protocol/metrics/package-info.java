@@ -1,5 +1,5 @@
 /**
- * The metrics of a node for Prometheus, in a registry of Micrometer. Each {@link io.rollcall.server.protocol.metrics.MetricGroup}
+ * The metrics of a node for Prometheus, in a registry of Micrometer. Each {@link io.rollcall.server.platform.measurement.MetricGroup}
  * reads the counters of one part of the node when a request arrives.
  */
 @NullMarked

@@ -4,6 +4,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NodeState;
+import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.watch.DeliveryTracker;

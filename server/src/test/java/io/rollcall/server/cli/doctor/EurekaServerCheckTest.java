@@ -12,6 +12,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.migration.RegistryHttp;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.protocol.Finding;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.protocol.Finding;
 
 /** Runs checks, and compares what they find. */
 final class FindingsOf {

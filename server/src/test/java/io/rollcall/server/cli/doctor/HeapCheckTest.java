@@ -3,6 +3,7 @@ package io.rollcall.server.cli.doctor;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.protocol.Finding;
 import io.rollcall.testkit.JsonText;
 import java.util.List;
 import org.junit.jupiter.api.Test;

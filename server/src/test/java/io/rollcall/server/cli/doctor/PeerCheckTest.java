@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
 import io.rollcall.testkit.Ports;

@@ -8,6 +8,8 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.view.RegistryReader;

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.platform.measurement.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.http.SteeredNode;
-import io.rollcall.server.protocol.v1.ClusterReport;
+import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.v1.ClusterReports;
 import io.rollcall.server.protocol.v1.SilentPeer;
 import io.rollcall.testkit.Eventually;

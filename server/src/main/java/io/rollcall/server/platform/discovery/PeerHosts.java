@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.eureka.servers;
+package io.rollcall.server.platform.discovery;
 
 import io.rollcall.replication.peer.PeerAddress;
 import java.net.InetAddress;
@@ -45,7 +45,7 @@ public final class PeerHosts {
         return URI.create(peer.address()).getHost();
     }
 
-    List<InetAddress> of(Set<PeerAddress> peers) {
+    public List<InetAddress> of(Set<PeerAddress> peers) {
         List<InetAddress> all = new ArrayList<>();
         peers.forEach(peer -> all.addAll(lastGood.getOrDefault(host(peer), List.of())));
         return all;

@@ -1,4 +1,4 @@
-package io.rollcall.server.node;
+package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
@@ -10,15 +10,16 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.protocol.peers.Membership;
 import io.rollcall.server.registry.format.NodeStatus;
 import java.time.Duration;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** Describes this node as a Eureka server describes itself on its status page. */
-record StatusReport(
+public record StatusReport(
         Config config, NodeId self, Membership membership, IntSupplier port, LongSupplier nanos, long startedNanos) {
-    NodeStatus status() {
+    public NodeStatus status() {
         Runtime runtime = Runtime.getRuntime();
         return new NodeStatus(
                 new NodeStatus.Machine(

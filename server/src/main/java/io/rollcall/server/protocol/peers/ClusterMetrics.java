@@ -1,13 +1,16 @@
-package io.rollcall.server.protocol.metrics;
+package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
 import java.time.Duration;
 import java.util.List;
 
 /** The links to the other nodes, and what is known of these nodes. */
-record ClusterMetrics(ClusterView view) implements MetricGroup {
+public record ClusterMetrics(ClusterView view) implements MetricGroup {
     @Override
     public void read(MetricPage page) {
         readNodes(page);

@@ -1,10 +1,13 @@
-package io.rollcall.server.protocol.metrics;
+package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.replication.eureka.EurekaPeerView;
-import io.rollcall.server.protocol.eureka.servers.EurekaReport;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.protocol.EurekaReport;
 
 /** The replication with Eureka servers. */
-record EurekaMetrics(EurekaReport report) implements MetricGroup {
+public record EurekaMetrics(EurekaReport report) implements MetricGroup {
     @Override
     public void read(MetricPage page) {
         Metric up = page.gauge("registry_eureka_link_up", "1 if a Eureka server accepts batches", "peer");

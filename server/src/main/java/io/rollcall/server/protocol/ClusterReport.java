@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.v1;
+package io.rollcall.server.protocol;
 
 import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.peer.ClusterView;
@@ -7,7 +7,6 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.protocol.eureka.servers.EurekaReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ public record ClusterReport(
     }
 
     /** Why a peer, or a configuration entry without peers, is missing, and which setting to check. */
-    record Missing(String what, @Nullable String node, @Nullable String link, String why, String look) {}
+    public record Missing(String what, @Nullable String node, @Nullable String link, String why, String look) {}
 
     public static ClusterReport alone(NodeId self) {
         KnownNode only = new KnownNode(self, Optional.empty(), 0, 0, 0, 0, false);
@@ -39,12 +38,12 @@ public record ClusterReport(
         return new ClusterReport(view, List.of(), "default", EurekaReport.NONE, TlsReport.NONE);
     }
 
-    boolean isAlone() {
+    public boolean isAlone() {
         return sources.isEmpty() && view.peers().isEmpty();
     }
 
     /** The missing links in the order of the configuration; empty if this node sees none. */
-    List<Missing> missing() {
+    public List<Missing> missing() {
         List<Missing> missing = new ArrayList<>();
         for (SourceState source : sources) {
             if (source.peers().isEmpty()) {
@@ -98,14 +97,14 @@ public record ClusterReport(
     }
 
     /** The configuration entries that resolve to an address. */
-    List<String> entries(PeerAddress address) {
+    public List<String> entries(PeerAddress address) {
         return sources.stream()
                 .filter(source -> source.peers().contains(address))
                 .map(SourceState::entry)
                 .toList();
     }
 
-    String summary() {
+    public String summary() {
         if (isAlone()) {
             return "One node: the key peers names no other.";
         }

@@ -1,33 +1,33 @@
-package io.rollcall.server.protocol.metrics;
+package io.rollcall.server.platform.measurement;
 
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 
 /** All metrics at one moment. Not thread-safe. */
-final class MetricPage {
+public final class MetricPage {
     private final List<Metric> metrics = new ArrayList<>();
 
-    static MetricPage of(List<MetricGroup> groups) {
+    public static MetricPage of(List<MetricGroup> groups) {
         MetricPage page = new MetricPage();
         groups.forEach(group -> group.read(page));
         return page;
     }
 
-    Metric gauge(String name, String meaning, String... labels) {
+    public Metric gauge(String name, String meaning, String... labels) {
         return add(name, Metric.Type.GAUGE, meaning, labels);
     }
 
     /** Adds a value that only rises while the node runs. Its name ends with {@code _total}. */
-    Metric counter(String name, String meaning, String... labels) {
+    public Metric counter(String name, String meaning, String... labels) {
         return add(name, Metric.Type.COUNTER, meaning, labels);
     }
 
-    Metric histogram(String name, String meaning, String... labels) {
+    public Metric histogram(String name, String meaning, String... labels) {
         return add(name, Metric.Type.HISTOGRAM, meaning, labels);
     }
 
-    Metric summary(String name, String meaning, String... labels) {
+    public Metric summary(String name, String meaning, String... labels) {
         return add(name, Metric.Type.SUMMARY, meaning, labels);
     }
 
@@ -37,11 +37,11 @@ final class MetricPage {
         return metric;
     }
 
-    List<Metric> metrics() {
+    public List<Metric> metrics() {
         return metrics;
     }
 
-    MetricSnapshots snapshots() {
+    public MetricSnapshots snapshots() {
         return new MetricSnapshots(metrics.stream().map(Metric::snapshot).toList());
     }
 }

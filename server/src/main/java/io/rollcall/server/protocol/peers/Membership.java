@@ -1,4 +1,4 @@
-package io.rollcall.server.node;
+package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.settings.Settings;
@@ -16,17 +16,13 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
+import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.protocol.eureka.servers.EurekaReport;
-import io.rollcall.server.protocol.eureka.servers.PeerHosts;
-import io.rollcall.server.protocol.peers.ClusterSecret;
-import io.rollcall.server.protocol.peers.HttpPeerTransport;
-import io.rollcall.server.protocol.peers.PeerGate;
-import io.rollcall.server.protocol.peers.PeerHttpClient;
-import io.rollcall.server.protocol.v1.ClusterReport;
+import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.protocol.EurekaReport;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects a node to its peers: discovery, transport, replication and authentication. Idle without peers. */
-final class Membership implements AutoCloseable {
+public final class Membership implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
 
     /** What becomes of writes that only this node had when it stopped. */
@@ -76,7 +72,7 @@ final class Membership implements AutoCloseable {
     private final @Nullable PeerGate gate;
     private final AtomicBoolean begun = new AtomicBoolean();
 
-    Membership(
+    public Membership(
             Config config,
             TlsFiles tls,
             Replica replica,
@@ -126,14 +122,14 @@ final class Membership implements AutoCloseable {
     }
 
     /** Marks the node as not synchronized if it has peers. Must run before the node answers any request. */
-    void prepare() {
+    public void prepare() {
         if (!config.get(Keys.PEERS).isEmpty()) {
             replica.synced(false);
         }
     }
 
     /** Starts replication once the address of a peer is known, or after the synchronization timeout. */
-    void start() {
+    public void start() {
         discovery.start();
         if (config.get(Keys.PEERS).isEmpty()) {
             begin();
@@ -164,17 +160,16 @@ final class Membership implements AutoCloseable {
         }
     }
 
-    PeerReplicator replicator() {
+    public PeerReplicator replicator() {
         return replicator;
     }
 
-    @Nullable
-    PeerGate gate() {
+    public @Nullable PeerGate gate() {
         return gate;
     }
 
     /** @param more counters of other parts of the node */
-    ClusterReport report(EurekaReport eureka, Map<String, Long> more, TlsReport tls) {
+    public ClusterReport report(EurekaReport eureka, Map<String, Long> more, TlsReport tls) {
         ClusterView view = replicator.view();
         Map<String, Long> counters = new TreeMap<>(view.counters());
         counters.putAll(more);
@@ -197,7 +192,7 @@ final class Membership implements AutoCloseable {
     }
 
     /** The hosts by which the key {@code peers} calls this node, which listens on {@code port}. Blocks. */
-    Set<String> ownHosts(int port) {
+    public Set<String> ownHosts(int port) {
         Set<PeerAddress> peers = new TreeSet<>();
         discovery.states().forEach(state -> peers.addAll(state.peers()));
         PeerHosts hosts = new PeerHosts(new InetSocketAddress(config.get(Keys.BIND), port).getAddress());
@@ -209,7 +204,7 @@ final class Membership implements AutoCloseable {
     }
 
     /** Why the replicator is not ready, if it is not. */
-    NotReadyReason.Cause notReadyCause() {
+    public NotReadyReason.Cause notReadyCause() {
         if (replica.fenced().isPresent()) {
             return NotReadyReason.Cause.SAME_NAME;
         }
@@ -220,7 +215,7 @@ final class Membership implements AutoCloseable {
      * Returns the peers that do not answer or do not reach this node, and the entries of {@code peers} that name none,
      * each with the last failure.
      */
-    Map<String, String> missing() {
+    public Map<String, String> missing() {
         Map<String, String> missing = discovery.withoutPeers();
         replicator.view().peers().stream()
                 .filter(peer -> UNHEARD.contains(peer.link()))
@@ -229,7 +224,7 @@ final class Membership implements AutoCloseable {
     }
 
     /** Names of the ready nodes: this node if it is ready, and the peers that it can reach. */
-    Set<String> ready() {
+    public Set<String> ready() {
         ClusterView view = replicator.view();
         Set<String> ready = new TreeSet<>();
         if (view.ready()) {
@@ -244,7 +239,7 @@ final class Membership implements AutoCloseable {
     }
 
     /** Address of the node with this name; empty if no configured peer has answered under it. */
-    Optional<String> urlOf(String node) {
+    public Optional<String> urlOf(String node) {
         return replicator.view().peers().stream()
                 .filter(peer -> peer.node().filter(id -> id.name().equals(node)).isPresent())
                 .map(peer -> peer.address().address())
@@ -252,7 +247,7 @@ final class Membership implements AutoCloseable {
     }
 
     /** Addresses of the peers that can be reached, or of those that cannot. */
-    List<String> peers(boolean reached) {
+    public List<String> peers(boolean reached) {
         return replicator.view().peers().stream()
                 .filter(peer -> (peer.link() == ClusterView.Link.UP) == reached)
                 .filter(peer -> peer.link() != ClusterView.Link.SELF)

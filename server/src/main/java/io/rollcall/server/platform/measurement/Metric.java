@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.metrics;
+package io.rollcall.server.platform.measurement;
 
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -15,7 +15,6 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.Quantiles;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
-import io.rollcall.server.platform.measurement.TimeHistogram;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,20 +23,20 @@ import java.util.List;
  *
  * @param name as Prometheus stores it: that of a counter ends with {@code _total}
  */
-record Metric(String name, Type type, String meaning, List<String> labels, List<DataPointSnapshot> samples) {
-    enum Type {
+public record Metric(String name, Type type, String meaning, List<String> labels, List<DataPointSnapshot> samples) {
+    public enum Type {
         GAUGE,
         COUNTER,
         HISTOGRAM,
         SUMMARY
     }
 
-    Metric(String name, Type type, String meaning, List<String> labels) {
+    public Metric(String name, Type type, String meaning, List<String> labels) {
         this(name, type, meaning, labels, new ArrayList<>());
     }
 
     /** Adds a sample with the values of all labels, which must never contain the id of an instance. */
-    Metric add(double value, String... values) {
+    public Metric add(double value, String... values) {
         samples.add(
                 type == Type.COUNTER
                         ? new CounterDataPointSnapshot(value, labels(values), null, 0)
@@ -46,18 +45,18 @@ record Metric(String name, Type type, String meaning, List<String> labels, List<
     }
 
     /** Adds a whole number. Prometheus stores every value as a double, which is exact up to 2^53. */
-    Metric add(long value, String... values) {
+    public Metric add(long value, String... values) {
         return add((double) value, values);
     }
 
     /** Adds a histogram with the values of all labels. */
-    void add(TimeHistogram times, String... values) {
+    public void add(TimeHistogram times, String... values) {
         ClassicHistogramBuckets buckets = ClassicHistogramBuckets.of(TimeHistogram.LIMITS, times.counts());
         samples.add(new HistogramDataPointSnapshot(buckets, times.seconds(), labels(values), Exemplars.EMPTY, 0));
     }
 
     /** Adds the number of events and the sum of their values. */
-    void addTotals(long count, double sum, String... values) {
+    public void addTotals(long count, double sum, String... values) {
         samples.add(new SummaryDataPointSnapshot(count, sum, Quantiles.EMPTY, labels(values), Exemplars.EMPTY, 0));
     }
 

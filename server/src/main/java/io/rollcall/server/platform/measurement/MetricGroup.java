@@ -1,7 +1,7 @@
-package io.rollcall.server.protocol.metrics;
+package io.rollcall.server.platform.measurement;
 
 /** The metrics of one part of the node. */
-interface MetricGroup {
+public interface MetricGroup {
     /**
      * Adds the current values. Each call must add the same metrics; one that does not apply to this node has no samples.
      * Any thread may call this, and it must not wait.

@@ -1,4 +1,4 @@
-package io.rollcall.server.node;
+package io.rollcall.server.registry;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
@@ -10,10 +10,6 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.ConsistencyRules;
-import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.RegistryLimits;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;

@@ -20,10 +20,13 @@ import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
+import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.protocol.eureka.StatusReport;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
-import io.rollcall.server.protocol.v1.ClusterReport;
+import io.rollcall.server.protocol.peers.Membership;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.view.IdleRecompressor;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.io.IOException;
@@ -44,8 +47,8 @@ import org.slf4j.LoggerFactory;
  * One registry server: a {@link RegistryCore} with an HTTP server, the replication with other nodes and Eureka servers,
  * and the store of persistent entries.
  */
-public final class RegistryNode implements NodeState, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(RegistryNode.class);
+public final class Node implements NodeState, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /** Interval between clock ticks. A lease ends at most slightly more than this after it expires. */
     private static final Duration TICK = Duration.ofMillis(200);
@@ -73,11 +76,11 @@ public final class RegistryNode implements NodeState, AutoCloseable {
     private final HttpServer door;
     private long ticks;
 
-    public RegistryNode(Config config) {
+    public Node(Config config) {
         this(config, WarmUp.NONE);
     }
 
-    public RegistryNode(Config config, WarmUp warmUp) {
+    public Node(Config config, WarmUp warmUp) {
         this.config = config;
         this.warmUp = warmUp;
         SecureRandom random = new SecureRandom();

@@ -1,8 +1,9 @@
-package io.rollcall.server.node;
+package io.rollcall.server.protocol.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.node.RunningNode;
 import org.junit.jupiter.api.Test;
 
 class StatusReportTest {

@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.doctor;
+package io.rollcall.server.protocol;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,11 +21,11 @@ public record Finding(Result result, String what, String change) {
         PROBLEM
     }
 
-    static Finding ok(String what) {
+    public static Finding ok(String what) {
         return new Finding(Result.OK, what, "");
     }
 
-    static Finding note(String what) {
+    public static Finding note(String what) {
         return new Finding(Result.NOTE, what, "");
     }
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.eureka.servers;
+package io.rollcall.server.protocol;
 
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.server.platform.discovery.SourceState;
