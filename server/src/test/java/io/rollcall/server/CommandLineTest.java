@@ -2,10 +2,10 @@ package io.rollcall.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.Keys;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -119,7 +119,7 @@ class CommandLineTest {
                 Map.of("ROLLCALL_NAME", "one"), "config", "--config", file.toString(), "--port", "1", "--insecure");
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.out()).hasLineCount(Keys.all().size());
+        assertThat(ended.out()).hasLineCount(Features.KEYS.all().size());
         assertThat(ended.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .contains(
                         "port 1 (flag --port)",

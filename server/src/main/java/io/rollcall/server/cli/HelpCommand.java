@@ -3,8 +3,8 @@ package io.rollcall.server.cli;
 import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Key;
-import io.rollcall.server.platform.config.Keys;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +62,7 @@ record HelpCommand() implements Command {
         out.println("Give a setting as an option (--port 9000), as an environment variable");
         out.println("(ROLLCALL_PORT=9000), or as a line of the YAML file that --config names");
         out.println("(port: 9000). An option wins over a variable, and a variable over the file.");
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : Features.KEYS.all()) {
             out.println();
             out.println("--" + key.name());
             printParagraph(key.meaning(), out);

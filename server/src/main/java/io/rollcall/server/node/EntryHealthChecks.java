@@ -1,42 +1,42 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.StoreStatus;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.Replica;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.peers.PeerHttpClient;
+import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.health.CheckSettings;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.health.HealthChecks;
 import io.rollcall.server.registry.health.NetworkDialer;
 import io.rollcall.server.registry.health.VerdictStore;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the health checks of the persistent entries. Starts no thread before the first entry. */
-final class EntryHealthChecks implements PersistentEntries.Follower, AutoCloseable {
-    private final ThreadLoop loop = new ThreadLoop("health-checks");
-    private final NetworkDialer dialer;
+final class EntryHealthChecks implements PersistentEntries.Follower {
+
     private final HealthChecks checks;
     private volatile boolean started;
 
-    EntryHealthChecks(Config config, Replica replica, PersistentStore store, Supplier<Set<String>> ready) {
+    EntryHealthChecks(Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
+        Loop loop = environment.loop("health-checks");
         int parallel = config.get(Keys.HEALTH_PARALLEL);
-        dialer = new NetworkDialer(loop, PeerHttpClient.threads("health-dials", parallel), () ->
+        NetworkDialer dialer = new NetworkDialer(loop, environment.threads("health-dials", parallel), () ->
                 (SSLSocketFactory) SSLSocketFactory.getDefault());
         CheckSettings settings = new CheckSettings(
                 config.get(Keys.HEALTH_ENABLED),
@@ -56,12 +56,26 @@ final class EntryHealthChecks implements PersistentEntries.Follower, AutoCloseab
         };
         checks = new HealthChecks(
                 loop,
-                new SplittableRandom(new SecureRandom().nextLong()),
+                new SplittableRandom(environment.random().nextLong()),
                 dialer,
                 settings,
                 config.get(Keys.NAME),
-                () -> checkingNodes(ready.get(), store.status().members()),
+                () -> checkingNodes(readyNodes(peers.view()), store.status().members()),
                 notes);
+    }
+
+    /** Names of the ready nodes: this node if it is ready, and the peers that it can reach. */
+    private static Set<String> readyNodes(ClusterView cluster) {
+        Set<String> ready = new TreeSet<>();
+        if (cluster.ready()) {
+            ready.add(cluster.self().name());
+        }
+        for (ClusterView.Peer peer : cluster.peers()) {
+            if (peer.link() == ClusterView.Link.UP) {
+                peer.node().ifPresent(node -> ready.add(node.name()));
+            }
+        }
+        return ready;
     }
 
     /** Returns the ready nodes that hold the entries, because no other can check them; all, if no member is known. */
@@ -93,11 +107,5 @@ final class EntryHealthChecks implements PersistentEntries.Follower, AutoCloseab
     @Override
     public Optional<CheckState> check(InstanceKey key) {
         return checks.state(key);
-    }
-
-    @Override
-    public void close() {
-        loop.close();
-        dialer.close();
     }
 }

@@ -1,53 +1,51 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.client.tls.CertificatesInUse;
-import io.rollcall.raft.MemberCertificates;
-import io.rollcall.raft.PersistentStore;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.PeerHosts;
+import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.HttpServer;
-import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.connections.Connections;
-import io.rollcall.server.platform.measurement.TimeHistogram;
+import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.server.platform.http.workers.Workers;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.eureka.StatusReport;
-import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
-import io.rollcall.server.protocol.peers.Membership;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.protocol.ProblemMapper;
 import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.view.IdleRecompressor;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
+import java.net.BindException;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One registry server: a {@link RegistryCore} with an HTTP server, the replication with other nodes and Eureka servers,
- * and the store of persistent entries.
- */
-public final class Node implements NodeState, AutoCloseable {
+/** One registry server: a {@link RegistryCore}, the store of persistent entries, an HTTP port and the {@link Feature}s. */
+public final class Node implements NodeContext, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /** Interval between clock ticks. A lease ends at most slightly more than this after it expires. */
@@ -55,169 +53,161 @@ public final class Node implements NodeState, AutoCloseable {
 
     private static final int TICKS_A_SECOND = 5;
 
-    private final ThreadLoop clock = new ThreadLoop("registry-clock");
-    private final ThreadLoop entryLoop = new ThreadLoop("persistent-entries");
-    private final ThreadLoop watchLoop = new ThreadLoop("watches");
-    private final ThreadLoop quietLoop = new ThreadLoop("quiet-view");
-    private final ThreadLoop fileLoop = new ThreadLoop("certificates");
-    private final InstantSource wall = InstantSource.system();
     private final Config config;
-    private final WarmUp warmUp;
+    private final Environment environment;
+    private final Loop clock;
     private final RegistryCore core;
+    private final DeliveryTracker deliveries;
     private final TlsFiles tls;
-    private final Connections connections;
-    private final CertificateWarnings warnings;
-    private final IdleRecompressor quiet;
-    private final EurekaReplication eureka;
-    private final Membership membership;
+    private final CertificateWarnings certificates;
+    private final HttpPorts http;
     private final Persistence persistence;
     private final HeapShortage shortage;
+    private final IdleRecompressor recompressor;
+    private final List<Feature> features;
+    /** The part of each feature, in the same order. */
+    private final List<Feature.Part> parts;
+
+    private final Peers peers;
     private final Readiness readiness;
-    private final HttpServer door;
+    private final HttpServer server;
+    private final AtomicBoolean closed = new AtomicBoolean();
     private long ticks;
 
+    /** Creates a node with all features in the environment of this process. */
     public Node(Config config) {
-        this(config, WarmUp.NONE);
-    }
-
-    public Node(Config config, WarmUp warmUp) {
-        this.config = config;
-        this.warmUp = warmUp;
-        SecureRandom random = new SecureRandom();
-        core = RegistryCore.create(
-                config,
-                new NodeId(config.get(Keys.NAME), wall.millis()),
-                new RegistryCore.Environment(wall, clock::nanos, random, entryLoop, watchLoop),
-                this::isEurekaPeer,
-                this::mayBeRead);
-        quiet = new IdleRecompressor(core.reader(), quietLoop);
-        tls = TlsFiles.open(config);
-        connections = new Connections(config, tls);
-        eureka = new EurekaReplication(config, core.replica(), core.reader()::entity, this::port);
-        persistence = new Persistence(config, core, entryLoop);
-        DeliveryTracker deliveries =
-                new DeliveryTracker(core.watches(), core.source(), this::queryDelivery, watchLoop, random.nextLong());
-        membership = new Membership(config, tls, core.replica(), core.budget(), deliveries::watching);
-        warnings = new CertificateWarnings(config, wall, () -> membership.ownHosts(port()), certificatesInUse());
-        TimeHistogram acknowledgements = new TimeHistogram();
-        membership.replicator().onAcknowledged(acknowledgements::add);
-        shortage = new HeapShortage(core.budget(), core.replica().shortfall());
-        readiness = new Readiness(membership, persistence, warmUp, eureka, shortage, wall);
-        door = ApiServer.create(
-                config,
-                connections,
-                core,
-                deliveries,
-                wall,
-                new StatusReport(config, core.replica().self(), membership, this::port, clock::nanos, clock.nanos())
-                        ::status,
-                this,
-                this::clusterReport,
-                acknowledgements,
-                membership.gate(),
-                membership.replicator()::answer,
-                // To measure the effect of the fast lane.
-                !"off".equals(System.getProperty("rollcall.lane")),
-                responses -> List.of());
-    }
-
-    private void queryDelivery(
-            PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
-        membership.replicator().queryDelivery(query, whenAll);
-    }
-
-    private boolean isEurekaPeer(Caller caller) {
-        return eureka.trust().test(caller);
-    }
-
-    private Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> certificatesInUse() {
-        Supplier<MemberCertificates> raft =
-                () -> Optional.ofNullable(core.entries().store())
-                        .map(PersistentStore::certificates)
-                        .orElse(MemberCertificates.NONE);
-        return Map.of(
-                Keys.TLS_CERTIFICATES_FILE, tls::chain,
-                Keys.TLS_TRUSTED_FILE, tls::authorities,
-                Keys.RAFT_CERTIFICATES_FILE, () -> raft.get().chain(),
-                Keys.RAFT_TRUSTED_FILE, () -> raft.get().authorities(),
-                Keys.EUREKA_PEERS_CERTIFICATES, eureka::authorities);
-    }
-
-    private ClusterReport clusterReport() {
-        Map<String, Long> counters = new TreeMap<>(core.entries().counters());
-        counters.putAll(connections.counters());
-        TlsReport certificates = new TlsReport(
-                tls.identity().map(files -> CertificateNames.of(files.chain().get(0))),
-                warnings.raftEnd(),
-                warnings.current());
-        return membership.report(eureka.report(core.registry().eurekaPeers().totals()), counters, certificates);
-    }
-
-    @Override
-    public List<NotReadyReason> notReadyBecause() {
-        return readiness.reasons();
-    }
-
-    @Override
-    public List<NotReadyReason> reservations() {
-        return readiness.reservations();
-    }
-
-    @Override
-    public boolean mayBeRead() {
-        return core.replica().isSynced()
-                && !core.replica().shortfall().isSinceFirstSync()
-                && eureka.isSynchronized()
-                && persistence.mayBeRead();
+        this(config, new SystemEnvironment(), Features.ALL);
     }
 
     /**
-     * Starts the node. It answers requests when this method returns.
+     * Creates a node that does not listen yet. It opens the features that are on; one of them must have the peers.
      *
-     * @throws IOException if the node cannot listen on its address now
+     * @throws InvalidConfigException if a feature rejects the configuration, or a file that it names is unusable
+     */
+    public Node(Config config, Environment environment, List<Feature> features) {
+        Features.validate(features, config);
+        this.config = config;
+        this.environment = environment;
+        this.features = Features.on(features, config);
+        clock = environment.loop("registry-clock");
+        Loop entryLoop = environment.loop("persistent-entries");
+        Loop watchLoop = environment.loop("watches");
+        core = RegistryCore.create(
+                config,
+                new NodeId(config.get(Keys.NAME), environment.wall().millis()),
+                new RegistryCore.Environment(
+                        environment.wall(),
+                        environment::nanos,
+                        environment.random(),
+                        entryLoop,
+                        watchLoop,
+                        environment.heapBytes()),
+                this::trusts,
+                this::mayBeRead);
+        deliveries = new DeliveryTracker(
+                core.watches(),
+                core.source(),
+                (query, whenAll) -> peers().ask(query, whenAll),
+                watchLoop,
+                environment.random().nextLong());
+        recompressor = new IdleRecompressor(core.reader(), environment.loop("quiet-view"));
+        shortage = new HeapShortage(core.budget(), core.replica().shortfall());
+        persistence = new Persistence(config, environment, core, entryLoop);
+        tls = TlsFiles.open(config);
+        certificates = new CertificateWarnings(config, environment.wall(), this::ownHosts);
+        certificates.follow(Keys.TLS_CERTIFICATES_FILE, tls::chain);
+        certificates.follow(Keys.TLS_TRUSTED_FILE, tls::authorities);
+        certificates.follow(
+                Keys.RAFT_CERTIFICATES_FILE, () -> persistence.certificates().chain());
+        certificates.follow(
+                Keys.RAFT_TRUSTED_FILE, () -> persistence.certificates().authorities());
+        http = new HttpPorts(
+                config,
+                environment.httpTuning(),
+                new RequestTimes(),
+                new Connections(config, tls),
+                core.budget(),
+                new Workers(config),
+                this,
+                config.get(Keys.ACCESS_FILE)
+                        .map(file ->
+                                new AccessControl(file, config, environment, app -> reader().instances(app) != null))
+                        .orElse(null));
+
+        parts = this.features.stream().map(feature -> feature.open(this)).toList();
+        peers = parts.stream()
+                .flatMap(part -> part.peers().stream())
+                .findFirst()
+                .orElseThrow();
+        readiness = new Readiness(parts, persistence, shortage, environment.wall());
+        List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
+        parts.forEach(part -> endpoints.addAll(part.routes()));
+        server = http.mainServer(endpoints, core.watches()::end);
+    }
+
+    /**
+     * Starts the node. It answers requests when this method returns. After a failure, the node is closed.
+     *
+     * @throws IOException if the node cannot listen on an address now; the message says what to do
      * @throws InvalidConfigException if this process can never listen on that address
      */
     public void start() throws IOException {
-        membership.prepare();
         try {
-            door.start();
-        } catch (IOException failed) {
-            Optional<String> wrongKey = HttpAddress.wrongKey(config, failed);
-            if (wrongKey.isPresent()) {
-                close();
-                throw new InvalidConfigException(wrongKey.get());
+            listen();
+            persistence.start(peers, port());
+            // The first tick sets the start time, so that the time of the start does not count as a pause of the
+            // process.
+            core.replica().tick();
+            clock.after(TICK, this::tick);
+            // Only now: if another process has this address, a second node must not speak to peers under the same name.
+            for (int i = 0; i < parts.size(); i++) {
+                start(features.get(i), parts.get(i));
             }
+        } catch (IOException | RuntimeException failed) {
+            close();
             throw failed;
         }
-        persistence.start(wall, membership::ready, this::urlOf);
-        if (warmUp != WarmUp.NONE) {
-            // The node that a warm-up starts has no warm-up itself. It stores nothing, and serves no clients.
-            persistence.warnOfFirstWrite();
-            readiness.watch(clock);
-        }
-        // The first tick sets the start time, so that the time of the start does not count as a pause of the process.
-        core.replica().tick();
-        clock.after(TICK, this::tick);
-        // Must follow the start of the HTTP server. If another process already has this address, a second node must not
-        // send messages to peers under the same name.
-        membership.start();
-        eureka.start();
-        quiet.start();
-        tls.watch(fileLoop);
-        warnings.start(fileLoop);
-        if (warmUp.isWanted()) {
-            warmUp.start(clock, this::mayBeRead);
-            persistence.warmUpLater();
-        }
+        recompressor.start();
+        Loop files = environment.loop("certificates");
+        tls.watch(files);
+        certificates.start(files);
         readiness.started();
     }
 
-    /** The URL of a node for the commands that messages recommend. The peers may not name this node. */
-    private Optional<String> urlOf(String node) {
-        boolean isSelf = node.equals(config.get(Keys.NAME));
-        return membership
-                .urlOf(node)
-                .or(() -> isSelf ? Optional.of(HttpAddress.url(config, port())) : Optional.empty());
+    private void listen() throws IOException {
+        Optional.ofNullable(access()).ifPresent(AccessControl::start);
+        try {
+            server.start();
+        } catch (IOException failed) {
+            Optional<String> wrongKey = HttpAddress.wrongKey(config, failed);
+            if (wrongKey.isPresent()) {
+                throw new InvalidConfigException(wrongKey.get());
+            }
+            throw new IOException(
+                    "cannot listen on " + config.get(Keys.BIND) + " port " + config.get(Keys.PORT) + " ("
+                            + failed.getMessage() + "); is another registry running? --port 0 picks a free port",
+                    failed);
+        }
+    }
+
+    private void start(Feature feature, Feature.Part part) throws IOException {
+        try {
+            part.start();
+        } catch (BindException failed) {
+            String ports = feature.ports(config).stream()
+                    .map(port -> port.host() + " port " + port.number() + " ("
+                            + port.key().name() + ")")
+                    .collect(Collectors.joining(" or "));
+            throw new IOException(
+                    "cannot listen on " + ports + ": " + failed.getMessage() + "; choose another port or address",
+                    failed);
+        }
+    }
+
+    /** Logs from now on what only the operator of a server needs: when the node is ready, and what its store lacks. */
+    public void logForOperator() {
+        persistence.warnOfFirstWrite();
+        readiness.watch(clock);
     }
 
     private void tick() {
@@ -239,32 +229,145 @@ public final class Node implements NodeState, AutoCloseable {
         }
     }
 
-    public int port() {
-        return door.port();
+    private boolean trusts(Caller caller) {
+        return parts.stream().anyMatch(part -> part.trusts(caller));
     }
 
-    /** Stops accepting requests, completes those in flight, and closes all parts. */
+    /** The hosts by which the key {@code peers} calls this node. Blocks. */
+    private Set<String> ownHosts() {
+        return PeerHosts.ownHosts(report().sources(), config.get(Keys.BIND), port());
+    }
+
     @Override
-    public void close() {
-        readiness.stopping();
-        warmUp.close();
-        quiet.close();
-        quietLoop.close();
-        fileLoop.close();
-        door.close();
-        eureka.close();
-        persistence.close();
-        membership.close();
-        entryLoop.close();
-        watchLoop.close();
-        clock.close();
+    public ClusterReport report() {
+        ClusterReport report = ClusterReport.alone(core.replica().self())
+                .with(new TlsReport(
+                        tls.identity()
+                                .map(files -> CertificateNames.of(files.chain().get(0))),
+                        certificates.raftEnd(),
+                        certificates.current()))
+                .withCounters(core.entries().counters())
+                .withCounters(http.connections().counters());
+        for (Feature.Part part : parts) {
+            report = part.addTo(report);
+        }
+        return report;
     }
 
-    public Registry registry() {
-        return core.registry();
+    @Override
+    public void metrics(MetricPage page) {
+        parts.forEach(part -> part.metrics(page));
     }
 
+    @Override
+    public List<NotReadyReason> notReadyBecause() {
+        return readiness.reasons();
+    }
+
+    @Override
+    public List<NotReadyReason> reservations() {
+        return readiness.reservations();
+    }
+
+    @Override
+    public boolean mayBeRead() {
+        // Each read passes here, so the loop creates no iterator.
+        for (int i = 0; i < parts.size(); i++) {
+            if (!parts.get(i).mayBeRead()) {
+                return false;
+            }
+        }
+        return !core.replica().shortfall().isSinceFirstSync() && persistence.mayBeRead();
+    }
+
+    /** Returns the part of a feature that is on, for example to ask for its port. */
+    public <P extends Feature.Part> P part(Class<P> type) {
+        return parts.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The routes of the main port. */
+    public List<Route> routes() {
+        return server.routes();
+    }
+
+    @Override
     public Config config() {
         return config;
+    }
+
+    @Override
+    public Environment environment() {
+        return environment;
+    }
+
+    @Override
+    public RegistryCore core() {
+        return core;
+    }
+
+    @Override
+    public DeliveryTracker deliveries() {
+        return deliveries;
+    }
+
+    @Override
+    public @Nullable AccessControl access() {
+        return http.access();
+    }
+
+    @Override
+    public TlsFiles tls() {
+        return tls;
+    }
+
+    @Override
+    public CertificateWarnings certificates() {
+        return certificates;
+    }
+
+    @Override
+    public HttpPorts http() {
+        return http;
+    }
+
+    @Override
+    public int port() {
+        return server.port();
+    }
+
+    @Override
+    public Peers peers() {
+        return peers;
+    }
+
+    /** Stops accepting requests, completes those in flight, and closes all parts in the reverse order of their start. */
+    @Override
+    public void close() {
+        if (closed.getAndSet(true)) {
+            return;
+        }
+        readiness.stopping();
+        List<Feature.Part> lastFirst = new ArrayList<>(parts);
+        Collections.reverse(lastFirst);
+        lastFirst.forEach(part -> evenIfItFails(part::stopping));
+        recompressor.close();
+        evenIfItFails(server::close);
+        lastFirst.forEach(part -> evenIfItFails(part::close));
+        evenIfItFails(persistence::close);
+        http.workers().close();
+        environment.close();
+    }
+
+    /** A failure of one part must not keep the peers from getting the last writes, or the store from closing. */
+    private static void evenIfItFails(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException failed) {
+            log.error("a part of this node failed to stop; the others stop all the same", failed);
+        }
     }
 }

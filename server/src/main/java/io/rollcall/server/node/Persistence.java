@@ -1,20 +1,21 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.raft.MemberCertificates;
+import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.RaftEnvironment;
 import io.rollcall.raft.RaftSettings;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.StoreStatus;
 import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.persistent.EntryHeap;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,25 +28,24 @@ final class Persistence implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Persistence.class);
 
     private final Config config;
+    private final Environment environment;
     private final RegistryCore core;
     private final Loop loop;
     private final Optional<RaftSettings> settings;
     private volatile @Nullable Started started;
 
-    private record Started(RaftStore store, EntryHealthChecks checks, StoreCatchUp catchUp) {}
+    private record Started(PersistentStore store, StoreCatchUp catchUp) {}
 
-    Persistence(Config config, RegistryCore core, Loop loop) {
+    Persistence(Config config, Environment environment, RegistryCore core, Loop loop) {
+        this.environment = environment;
         this.config = config;
         this.core = core;
         this.loop = loop;
         this.settings = RaftConfig.settings(config);
     }
 
-    /**
-     * @param ready names of the nodes that share the health checks
-     * @param nodes URLs for the commands that messages recommend
-     */
-    void start(InstantSource wall, Supplier<Set<String>> ready, Function<String, Optional<String>> nodes) {
+    /** Opens the store. The port is the node's main port, for the commands that messages recommend. */
+    void start(Peers peers, int port) {
         if (settings.isEmpty()) {
             core.entries()
                     .missing(
@@ -53,24 +53,31 @@ final class Persistence implements AutoCloseable {
                                     + " they keep persistent entries together");
             return;
         }
-        RaftStore store = RaftStore.open(
+        PersistentStore store = environment.store(() -> RaftStore.open(
                 settings.get(),
-                RaftEnvironment.of(wall, new SecureRandom())
-                        .withNodes(nodes)
-                        .withHeap(new EntryHeap(core.budget(), core.replica())));
-        EntryHealthChecks checks = new EntryHealthChecks(config, core.replica(), store, ready);
+                RaftEnvironment.of(environment.wall(), environment.random())
+                        .withNodes(node -> urlOf(node, peers.view(), port))
+                        .withHeap(new EntryHeap(core.budget(), core.replica()))));
+        EntryHealthChecks checks = new EntryHealthChecks(config, environment, core.replica(), store, peers);
         StoreCatchUp catchUp = new StoreCatchUp(config, store, loop);
-        started = new Started(store, checks, catchUp);
+        started = new Started(store, catchUp);
         core.entries().join(core.replica(), store, checks);
         catchUp.start();
     }
 
-    /** Starts a {@link LogWarmUp} once this node has the persistent entries. */
-    void warmUpLater() {
+    /** The URL of a node; empty if no peer has answered under its name. The peers may not name this node. */
+    private Optional<String> urlOf(String node, ClusterView cluster, int port) {
+        boolean isSelf = node.equals(config.get(Keys.NAME));
+        return cluster.peers().stream()
+                .filter(peer -> peer.node().filter(id -> id.name().equals(node)).isPresent())
+                .map(peer -> peer.address().address())
+                .findFirst()
+                .or(() -> isSelf ? Optional.of(HttpAddress.url(config, port)) : Optional.empty());
+    }
+
+    MemberCertificates certificates() {
         Started parts = started;
-        if (parts != null) {
-            parts.catchUp.whenCaughtUp(new LogWarmUp(loop, parts.store::barrier)::start);
-        }
+        return parts == null ? MemberCertificates.NONE : parts.store.certificates();
     }
 
     /** Logs the obstacle that the first persistent write will meet, which may come weeks after the start. */
@@ -124,7 +131,6 @@ final class Persistence implements AutoCloseable {
         Started parts = started;
         if (parts != null) {
             parts.store.close();
-            parts.checks.close();
         }
     }
 }

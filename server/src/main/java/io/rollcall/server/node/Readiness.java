@@ -3,13 +3,13 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
-import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
-import io.rollcall.server.protocol.peers.Membership;
+import io.rollcall.server.protocol.Feature;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +24,9 @@ final class Readiness {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final Membership membership;
+    private final List<Feature.Part> parts;
     private final Persistence persistence;
-    private final WarmUp warmUp;
-    private final EurekaReplication eureka;
+
     private final HeapShortage shortage;
     private final InstantSource wall;
     /** When each current cause was noticed. Guarded by this. */
@@ -41,18 +40,10 @@ final class Readiness {
     /** Belongs to the loop. */
     private boolean wasReady;
 
-    Readiness(
-            Membership membership,
-            Persistence persistence,
-            WarmUp warmUp,
-            EurekaReplication eureka,
-            HeapShortage shortage,
-            InstantSource wall) {
-        this.shortage = shortage;
-        this.membership = membership;
+    Readiness(List<Feature.Part> parts, Persistence persistence, HeapShortage shortage, InstantSource wall) {
+        this.parts = parts;
         this.persistence = persistence;
-        this.warmUp = warmUp;
-        this.eureka = eureka;
+        this.shortage = shortage;
         this.wall = wall;
     }
 
@@ -94,39 +85,16 @@ final class Readiness {
     synchronized List<NotReadyReason> reasons() {
         List<NotReadyReason> reasons = new ArrayList<>();
         if (stopping) {
-            add(reasons, Cause.STOPPING, "this node is stopping", "the other nodes; this one ends by itself", Map.of());
+            add(reasons, Cause.STOPPING, "this node is stopping", "the other nodes; this one ends by itself");
         } else if (!started) {
-            add(reasons, Cause.STARTING, "this node is starting", "its log, if that lasts", Map.of());
+            add(reasons, Cause.STARTING, "this node is starting", "its log, if that lasts");
         }
-        String cluster = membership.replicator().notReadyBecause();
-        if (!cluster.isEmpty()) {
-            addCluster(reasons, cluster);
-        }
-        String heap = shortage.notReadyBecause();
-        if (!heap.isEmpty()) {
-            add(reasons, Cause.HEAP, heap, "-Xmx of this node and of its peers", Map.of());
-        }
-        String persistent = persistence.notReadyBecause();
-        if (!persistent.isEmpty()) {
-            add(reasons, Cause.PERSISTENT_ENTRIES, persistent, "GET /api/v1/raft: do most members run?", Map.of());
-        }
-        if (!warmUp.isOver()) {
-            add(
-                    reasons,
-                    Cause.WARM_UP,
-                    "this node is warming up; it is about to be ready",
-                    "the setting start.warm-up",
-                    Map.of());
-        }
-        if (!eureka.isSynchronized()) {
-            add(
-                    reasons,
-                    Cause.EUREKA_SERVERS,
-                    "this node has not read yet what the Eureka servers beside it know",
-                    "these servers and eureka-peers; after sync.timeout, this node goes on without them",
-                    eureka.missing());
-        }
+        add(reasons, Cause.HEAP, shortage.notReadyBecause(), "-Xmx of this node and of its peers");
+        add(reasons, Cause.PERSISTENT_ENTRIES, persistence.notReadyBecause(), "GET /api/v1/raft: do most members run?");
+        parts.forEach(part -> reasons.addAll(part.notReadyBecause()));
+        reasons.sort(Comparator.comparing(NotReadyReason::cause));
         noticed.keySet().retainAll(reasons.stream().map(NotReadyReason::cause).toList());
+        reasons.replaceAll(reason -> reason.since(noticed.computeIfAbsent(reason.cause(), isNew -> now())));
         return reasons;
     }
 
@@ -152,29 +120,10 @@ final class Readiness {
         return wall.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void addCluster(List<NotReadyReason> reasons, String detail) {
-        switch (membership.notReadyCause()) {
-            case SAME_NAME -> add(reasons, Cause.SAME_NAME, detail, "the setting name of both processes", Map.of());
-            case FIRST_SYNC ->
-                add(
-                        reasons,
-                        Cause.FIRST_SYNC,
-                        detail,
-                        "these peers and the setting peers; after sync.timeout, this node goes on without them",
-                        membership.missing());
-            default ->
-                add(
-                        reasons,
-                        Cause.UNREACHABLE,
-                        detail,
-                        "the setting peers of the other nodes, which must lead to this one",
-                        membership.missing());
+    /** Adds a reason unless its detail is empty. */
+    private static void add(List<NotReadyReason> reasons, Cause cause, String detail, String look) {
+        if (!detail.isEmpty()) {
+            reasons.add(new NotReadyReason(cause, detail, look, Map.of()));
         }
-    }
-
-    private void add(
-            List<NotReadyReason> reasons, Cause cause, String detail, String look, Map<String, String> waitingFor) {
-        Instant since = noticed.computeIfAbsent(cause, isNew -> now());
-        reasons.add(new NotReadyReason(cause, since, detail, look, waitingFor));
     }
 }

@@ -38,7 +38,6 @@ final class StoreCatchUp {
     private Duration alone = Duration.ZERO;
     private volatile boolean over;
     private volatile boolean complete;
-    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
 
     StoreCatchUp(Config config, PersistentStore store, Loop loop) {
         this.store = store;
@@ -67,7 +66,7 @@ final class StoreCatchUp {
                 }
                 complete = true;
                 over = true;
-                caughtUp.complete(null);
+
             } else {
                 loop.after(over ? LATER_INTERVAL : INTERVAL, this::readBarrier);
             }
@@ -102,11 +101,6 @@ final class StoreCatchUp {
         boolean hasNoOthers = !hasOtherMembers && status.members().size() <= 1;
         return (status.state() == State.STARTING && status.why().isEmpty())
                 || (status.state() == State.RUNNING && hasNoOthers);
-    }
-
-    /** Runs a task once the group has confirmed this node's entries; never if the store was asleep at the start. */
-    void whenCaughtUp(Runnable task) {
-        CompletableFuture<?> unused = caughtUp.thenRun(task);
     }
 
     boolean isOver() {

@@ -3,6 +3,9 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.http.NotReadyReason;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -16,9 +19,9 @@ import org.slf4j.LoggerFactory;
  * Loads and compiles most of the code before a node reports that it is ready. It sends the most common client requests to
  * a second node on a free loopback port, which keeps them out of the real registry and its counters. On a small machine,
  * reading and copying the registry come first, and the node does not wait for a warm-up that they have delayed.
- * Any thread may close it.
+ * An instance serves one node.
  */
-public final class WarmUp implements AutoCloseable {
+public final class WarmUp implements Feature {
     /** No warm-up: the node is ready at once. */
     public static final WarmUp NONE = new WarmUp(Duration.ZERO);
 
@@ -74,11 +77,40 @@ public final class WarmUp implements AutoCloseable {
         this.over = duration.isZero();
     }
 
-    boolean isWanted() {
+    @Override
+    public boolean isOn(Config config) {
         return !duration.isZero();
     }
 
+    @Override
+    public Part open(NodeContext node) {
+        return new Part() {
+            @Override
+            public void start() {
+                WarmUp.this.start(node.environment().loop("warm-up-clock"), node::mayBeRead);
+            }
+
+            @Override
+            public List<NotReadyReason> notReadyBecause() {
+                return over
+                        ? List.of()
+                        : List.of(new NotReadyReason(
+                                NotReadyReason.Cause.WARM_UP,
+                                "this node is warming up; it is about to be ready",
+                                "the setting start.warm-up",
+                                Map.of()));
+            }
+
+            @Override
+            public void stopping() {
+                end();
+            }
+        };
+    }
+
     /**
+     * Begins the warm-up, at once or in its turn.
+     *
      * @param clock loop that ends the node's wait on time, even if a request of the warm-up is stuck
      * @param hasRegistry whether the node has read its log and copied its peers' instances
      */
@@ -101,7 +133,7 @@ public final class WarmUp implements AutoCloseable {
             try {
                 run();
             } finally {
-                close();
+                end();
                 loop.close();
             }
         });
@@ -133,8 +165,7 @@ public final class WarmUp implements AutoCloseable {
     }
 
     /** Ends the warm-up soon, without waiting for it. */
-    @Override
-    public void close() {
+    void end() {
         closed = true;
         over = true;
     }

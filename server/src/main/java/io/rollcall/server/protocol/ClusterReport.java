@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,27 @@ public record ClusterReport(
         KnownNode only = new KnownNode(self, Optional.empty(), 0, 0, 0, 0, false);
         ClusterView view = new ClusterView(self, true, "", false, List.of(only), List.of(), Map.of());
         return new ClusterReport(view, List.of(), "default", EurekaReport.NONE, TlsReport.NONE);
+    }
+
+    /** Returns this report with the links to the peers. The counters of both stay. */
+    public ClusterReport withPeers(ClusterView links, List<SourceState> entries, String source) {
+        return new ClusterReport(links, entries, source, eureka, tls).withCounters(view.counters());
+    }
+
+    public ClusterReport with(EurekaReport servers) {
+        return new ClusterReport(view, sources, configuredBy, servers, tls);
+    }
+
+    public ClusterReport with(TlsReport certificates) {
+        return new ClusterReport(view, sources, configuredBy, eureka, certificates);
+    }
+
+    public ClusterReport withCounters(Map<String, Long> more) {
+        Map<String, Long> counters = new TreeMap<>(view.counters());
+        counters.putAll(more);
+        ClusterView counted = new ClusterView(
+                view.self(), view.ready(), view.notReadyBecause(), view.fenced(), view.nodes(), view.peers(), counters);
+        return new ClusterReport(counted, sources, configuredBy, eureka, tls);
     }
 
     public boolean isAlone() {

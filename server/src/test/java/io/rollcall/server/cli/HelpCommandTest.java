@@ -3,7 +3,7 @@ package io.rollcall.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.node.Features;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,8 @@ class HelpCommandTest {
 
         assertThat(help.code()).isZero();
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 80);
-        Keys.all().forEach(key -> assertThat(help.out()).containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
+        Features.KEYS.all().forEach(key -> assertThat(help.out())
+                .containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
         assertThat(help.out()).contains(lines("--port", "    Port to listen on; 0 picks a free one and prints it."));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
@@ -43,7 +44,7 @@ class ManifestsTest {
                 .collect(Collectors.toMap(one -> one.path("name").asText(), one -> one.path("value")
                         .asText()));
 
-        Config config = Config.resolve(Optional.empty(), variables, Map.of());
+        Config config = Features.resolve(Optional.empty(), variables, Map.of());
 
         assertThat(config.describe()).isNotEqualTo(Config.of(Map.of()).describe());
     }

@@ -4,12 +4,14 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.RequestOrigin;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.HttpTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A complete node in this process, on a free port unless its settings name one. */
@@ -31,7 +33,11 @@ public class RunningNode implements HttpTarget, AutoCloseable {
     }
 
     RunningNode(WarmUp warmUp, Map<String, String> settings) {
-        this(new Node(config(settings), warmUp));
+        this(new Node(
+                config(settings),
+                new SystemEnvironment(),
+                Stream.concat(Features.ALL.stream(), Stream.of(warmUp)).toList()));
+        node.logForOperator();
     }
 
     private RunningNode(Node node) {
@@ -46,7 +52,7 @@ public class RunningNode implements HttpTarget, AutoCloseable {
     private static Config config(Map<String, String> settings) {
         Map<String, String> all = new TreeMap<>(Map.of("port", "0", "shutdown.grace", "0ms"));
         all.putAll(settings);
-        return Config.of(all);
+        return Features.config(all);
     }
 
     /** Returns settings that are written as {@code key=value}. */

@@ -10,14 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A node that warms up before it is ready: how long that takes, and that nothing is left of it. */
 class WarmUpTest {
-    private static final String ENTRY = "{\"instance\":{\"hostName\":\"db\",\"ipAddr\":\"127.0.0.1\"}}";
 
     private static boolean warmsUp() {
         return Thread.getAllStackTraces().keySet().stream()
@@ -55,7 +52,8 @@ class WarmUpTest {
         ManualLoop clock = new ManualLoop();
         AtomicBoolean hasRegistry = new AtomicBoolean();
         Eventually.until(() -> !warmsUp());
-        try (WarmUp warmUp = new WarmUp(Duration.ofSeconds(2), WarmUp.Load.FIRST_COMPILER)) {
+        WarmUp warmUp = new WarmUp(Duration.ofSeconds(2), WarmUp.Load.FIRST_COMPILER);
+        try {
             warmUp.start(clock, hasRegistry::get);
 
             clock.advance(Duration.ofSeconds(1));
@@ -67,22 +65,10 @@ class WarmUpTest {
             hasRegistry.set(true);
             clock.advance(Duration.ofSeconds(1));
             assertThat(warmsUp()).isTrue();
+        } finally {
+            warmUp.end();
         }
         Eventually.until(() -> !warmsUp());
-    }
-
-    @Test
-    void a_node_with_a_log_writes_empty_entries_that_change_nothing(@TempDir Path data) {
-        Map<String, String> settings = RunningNode.settings("name=a", "data-dir=" + data);
-        try (RunningNode first = new RunningNode(settings)) {
-            first.putJson("/api/v1/instances/DB/one?ephemeral=false", ENTRY).expect(200);
-        }
-        try (RunningNode node = new RunningNode(new WarmUp(Duration.ofMillis(1)), settings)) {
-            Eventually.until(
-                    () -> node.get("/api/v1/raft").json().at("/counts/barriers").asInt() > LogWarmUp.BARRIERS);
-
-            assertThat(node.get("/api/v1/raft").json().at("/seq").asInt()).isEqualTo(1);
-        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.migration.RegistryAddress;
 import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -49,6 +50,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         found.addAll(new AddressCheck(config).run());
         found.addAll(new EffectCheck(config).run());
         found.addAll(new PortCheck(config).run());
+        Features.on(Features.ALL, config).forEach(feature -> found.addAll(feature.examine(config)));
         found.addAll(new NameCheck(config, dns).run());
         found.addAll(new MemoryCheck(config, Runtime.getRuntime().maxMemory(), totalMemory()).run());
         Set<PeerAddress> peers = peers(dns, found);

@@ -15,7 +15,6 @@ import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Finding;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -76,7 +75,8 @@ public record DoctorCommand(Map<String, String> environment) implements Command 
 
     /** Whether this machine has settings of a node. An operator may call from another one. */
     private static boolean isConfigured(Config config) {
-        return Keys.all().stream().anyMatch(key -> !config.setting(key).source().equals("default"));
+        return config.keys().stream()
+                .anyMatch(key -> !config.setting(key).source().equals("default"));
     }
 
     private static boolean isProblem(Finding finding) {

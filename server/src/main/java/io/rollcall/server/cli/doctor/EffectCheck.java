@@ -49,7 +49,7 @@ record EffectCheck(Config config) implements Check {
     @Override
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : config.keys()) {
             if (config.setting(key).source().equals("default")) {
                 continue;
             }

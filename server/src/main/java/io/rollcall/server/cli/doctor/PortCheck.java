@@ -2,13 +2,16 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.Member;
 import io.rollcall.server.cli.demo.FreePorts;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.Finding;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -33,7 +36,25 @@ record PortCheck(Config config) implements Check {
                             Keys.RAFT_MEMBERS,
                             free -> text(members, self, free))));
         }
+        for (Feature feature : Features.on(Features.ALL, config)) {
+            feature.ports(config).forEach(own -> found.add(check(own)));
+        }
         return found;
+    }
+
+    private Finding check(Feature.OwnPort port) {
+        Finding tcp = check(port.host(), port.number(), port.key(), free -> Integer.toString(free));
+        if (tcp.result() != Finding.Result.OK || port.transport() == Feature.OwnPort.Transport.TCP) {
+            return tcp;
+        }
+        try {
+            new DatagramSocket(new InetSocketAddress(port.host(), port.number())).close();
+            return tcp;
+        } catch (IOException failed) {
+            return Finding.problem(
+                    "UDP port " + port.number() + " cannot be opened (" + failed.getMessage() + ").",
+                    new ConfigLine(config).with(port.key(), Integer.toString(freeAfter(port.number()))));
+        }
     }
 
     private interface Value {
@@ -53,7 +74,9 @@ record PortCheck(Config config) implements Check {
                 return Finding.problem(
                         key.name() + ": this machine cannot listen on " + host + " port " + port + " ("
                                 + failed.getMessage() + ").",
-                        new ConfigLine(config).with(Keys.RAFT_BIND, "0.0.0.0"));
+                        key.equals(Keys.RAFT_MEMBERS)
+                                ? new ConfigLine(config).with(Keys.RAFT_BIND, "0.0.0.0")
+                                : "use an address of this machine, and a port from 1024 on");
             }
         }
         Optional<PortOwner> owner = PortOwner.of(port);

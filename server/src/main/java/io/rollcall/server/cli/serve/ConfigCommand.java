@@ -6,7 +6,6 @@ import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.Keys;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,7 +24,7 @@ public record ConfigCommand(Map<String, String> environment) implements Command 
         Config config = GivenSettings.of(parsed, environment).config();
         if (parsed.hasMatchedOption(NodeClient.JSON)) {
             ObjectNode document = new ObjectMapper().createObjectNode();
-            Keys.all().forEach(key -> document.putObject(key.name())
+            config.keys().forEach(key -> document.putObject(key.name())
                     .put("value", config.shown(key))
                     .put("source", config.setting(key).source()));
             console.out().println(document.toPrettyString());

@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.serve;
 
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
-import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.Release;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<
                 .sortOptions(false)
                 .optionListHeading("%n")
                 .footer("", "Every setting is an option: rollcall help settings lists them.");
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : Features.KEYS.all()) {
             boolean flag = key.fallback().equals("true") || key.fallback().equals("false");
             spec.addOption(OptionSpec.builder("--" + key.name())
                     .paramLabel("VALUE")
@@ -57,7 +57,7 @@ public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<
                 ? new GivenSettings(Map.of(), null, environment)
                 : of(parent.commandLine().getParseResult(), environment);
         Map<String, String> flags = new LinkedHashMap<>(before.flags);
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : Features.KEYS.all()) {
             if (parsed.hasMatchedOption("--" + key.name())) {
                 flags.put(key.name(), parsed.matchedOptionValue("--" + key.name(), ""));
             }
@@ -75,6 +75,6 @@ public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<
     public Config config() {
         Optional<Path> read = Optional.ofNullable(file).or(() -> Optional.ofNullable(environment.get("ROLLCALL_CONFIG"))
                 .map(Path::of));
-        return Config.resolve(read, environment, flags);
+        return Features.resolve(read, environment, flags);
     }
 }

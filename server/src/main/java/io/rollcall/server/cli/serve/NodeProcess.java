@@ -1,17 +1,21 @@
 package io.rollcall.server.cli.serve;
 
 import ch.qos.logback.classic.Level;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.guard.RequestLog;
 import io.rollcall.server.platform.logging.Logging;
+import io.rollcall.server.protocol.Feature;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
@@ -23,7 +27,11 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 public final class NodeProcess {
     private NodeProcess() {}
 
-    /** @throws UncheckedIOException if the node cannot listen on its address now; the message says what to do */
+    /**
+     * Sets up logging, and starts a node with all features.
+     *
+     * @throws UncheckedIOException if the node cannot listen on an address now; the message says what to do
+     */
     public static Node start(Config config, WarmUp warmUp) {
         if (config.get(Keys.LOG_FORMAT).equals("json")) {
             Logging.writeJson();
@@ -35,17 +43,18 @@ public final class NodeProcess {
         }
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
-        Node node = new Node(config, warmUp);
+        List<Feature> features = new ArrayList<>(Features.ALL);
+        features.add(warmUp);
+        Node node = new Node(config, new SystemEnvironment(), features);
         try {
             node.start();
-            return node;
         } catch (IOException taken) {
-            node.close();
-            throw new UncheckedIOException(
-                    "cannot listen on " + config.get(Keys.BIND) + " port " + config.get(Keys.PORT) + " ("
-                            + taken.getMessage() + "); is another registry running? --port 0 picks a free port",
-                    taken);
+            throw new UncheckedIOException(taken.getMessage(), taken);
         }
+        if (warmUp != WarmUp.NONE) {
+            node.logForOperator();
+        }
+        return node;
     }
 
     public static void setLogLevel(String logger, Level level) {
@@ -95,8 +104,9 @@ public final class NodeProcess {
 
     /** Says who can use the node, and what others could do that should not. */
     private static String protection(Config config) {
-        List<String> gaps = Exposure.gaps(config);
-        if (!config.isLoopback() && !gaps.isEmpty()) {
+        List<String> gaps = new ArrayList<>(config.isLoopback() ? List.of() : Exposure.gaps(config));
+        gaps.addAll(Features.gaps(Features.ALL, config));
+        if (!gaps.isEmpty()) {
             return "WARNING (--insecure): " + String.join("; ", gaps) + ".";
         }
         if (config.get(Keys.ACCESS_FILE).isPresent()) {

@@ -1,6 +1,6 @@
 package io.rollcall.server.platform.access;
 
-import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -9,13 +9,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The access control of a node that has an access file. */
-public final class AccessControl implements AutoCloseable {
-    private final ThreadLoop files = new ThreadLoop("access-file");
-    private final ThreadLoop passwords = new ThreadLoop("passwords");
+public final class AccessControl {
+
     private final Credentials credentials;
     private final AccessFileReloads reloads;
-    private final AuditLog audit = new AuditLog(files::nanos);
-    private final UnsecuredCallers unsecured = new UnsecuredCallers(files::nanos);
+    private final AuditLog audit;
+    private final UnsecuredCallers unsecured;
     private final VipRules vips;
     private final boolean admitsAnonymous;
 
@@ -25,10 +24,12 @@ public final class AccessControl implements AutoCloseable {
      * @param isRegistered tests whether an application has instances; the name is in upper case
      * @throws InvalidConfigException if the file is wrong
      */
-    public AccessControl(Path file, Config config, Predicate<String> isRegistered) {
+    public AccessControl(Path file, Config config, Environment environment, Predicate<String> isRegistered) {
+        audit = new AuditLog(environment::nanos);
+        unsecured = new UnsecuredCallers(environment::nanos);
         AccessFile first = read(file);
-        credentials = new Credentials(first, passwords);
-        reloads = new AccessFileReloads(file, first, files, credentials::replace);
+        credentials = new Credentials(first, environment.loop("passwords"));
+        reloads = new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace);
         vips = new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered);
         admitsAnonymous = config.get(Keys.ACCESS_ANONYMOUS).equals("all");
     }
@@ -70,11 +71,5 @@ public final class AccessControl implements AutoCloseable {
 
     public UnsecuredCallers unsecured() {
         return unsecured;
-    }
-
-    @Override
-    public void close() {
-        files.close();
-        passwords.close();
     }
 }

@@ -44,35 +44,36 @@ public final class Config {
      * @param flags values from the command line, by key name
      * @throws InvalidConfigException if a key is unknown or a value is not allowed
      */
-    public static Config resolve(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
+    public static Config resolve(
+            KeyTable keys, Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
         List<String> warnings = new ArrayList<>();
         Map<String, RawValue> found = new LinkedHashMap<>(EurekaVariables.read(environment, warnings));
         Optional<Path> path = file.map(ConfigFile::locate);
-        path.ifPresent(named -> found.putAll(ConfigFile.read(named, warnings)));
-        found.putAll(EnvironmentVariables.read(environment, warnings));
+        path.ifPresent(named -> found.putAll(ConfigFile.read(keys, named, warnings)));
+        found.putAll(EnvironmentVariables.read(keys, environment, warnings));
         flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
-        UnknownKeys.requireNone(found);
+        UnknownKeys.requireNone(keys, found);
         Shorthands shorthands = new Shorthands(environment, warnings);
-        found.replaceAll((name, given) -> shorthands.replace(key(name), given));
-        LegacyValues.keepWhereNeeded(found, warnings);
+        found.replaceAll((name, given) -> shorthands.replace(key(keys, name), given));
+        LegacyValues.keepWhereNeeded(keys, found, warnings);
         warnings.forEach(log::warn);
         path.ifPresent(named -> found.replaceAll((name, given) ->
-                given.isFromFile() ? NamedPaths.besideConfig(key(name), given, named, log::info) : given));
-        return new Config(withDefaults(found)).checked();
+                given.isFromFile() ? NamedPaths.besideConfig(key(keys, name), given, named, log::info) : given));
+        return new Config(withDefaults(keys, found)).checked();
     }
 
-    private static Key<?> key(String name) {
-        return Objects.requireNonNull(Keys.find(name), name);
+    private static Key<?> key(KeyTable keys, String name) {
+        return Objects.requireNonNull(keys.find(name), name);
     }
 
-    /** Returns the defaults, overridden by the given values. For tests and embedding. */
+    /** Returns the defaults, overridden by the given values of core keys. For tests and embedding. */
     public static Config of(Map<String, String> values) {
-        return resolve(Optional.empty(), Map.of(), values);
+        return resolve(KeyTable.CORE, Optional.empty(), Map.of(), values);
     }
 
-    private static Map<Key<?>, Value> withDefaults(Map<String, RawValue> found) {
+    private static Map<Key<?>, Value> withDefaults(KeyTable keys, Map<String, RawValue> found) {
         Map<Key<?>, Value> settings = new LinkedHashMap<>();
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : keys.all()) {
             RawValue given = found.get(key.name());
             String written = given == null ? null : given.text();
             String text = written == null ? key.fallback() : written;
@@ -126,13 +127,21 @@ public final class Config {
     /** Returns the settings that a record of another module declares; see {@link Setting}. */
     public <R extends Record> R get(Class<R> type) {
         return Settings.create(type, component -> {
-            Key<?> key = Keys.find(component.getAnnotation(Setting.class).key());
+            Key<?> key =
+                    KeyTable.CORE.find(component.getAnnotation(Setting.class).key());
             return key == null ? Settings.defaultOf(component) : get(key);
         });
     }
 
+    /** Returns the default for a key that this configuration was read without. */
     public Value setting(Key<?> key) {
-        return Objects.requireNonNull(settings.get(key), key.name());
+        Value known = settings.get(key);
+        return known != null ? known : new Value(key.fallback(), key.read(key.fallback(), "default"), "default");
+    }
+
+    /** The keys that this configuration was read with. */
+    public List<Key<?>> keys() {
+        return List.copyOf(settings.keySet());
     }
 
     /** One line for each key, with its value and source. */

@@ -20,13 +20,13 @@ final class ConfigFile {
     }
 
     /** Returns the values by key name, and adds a warning for each ignored part. */
-    static Map<String, RawValue> read(Path path, List<String> warnings) {
+    static Map<String, RawValue> read(KeyTable keys, Path path, List<String> warnings) {
         String source = "file " + path;
         try {
             String text = TextFile.read(path, MAX_BYTES).text();
             return PropertiesFile.isOne(text)
-                    ? PropertiesFile.read(text, source)
-                    : YamlFile.read(text, source, warnings);
+                    ? PropertiesFile.read(keys, text, source)
+                    : YamlFile.read(keys, text, source, warnings);
         } catch (NoSuchFileException missing) {
             throw new InvalidConfigException(source + " does not exist; --config or ROLLCALL_CONFIG names it");
         } catch (IOException unreadable) {

@@ -25,9 +25,9 @@ final class EnvironmentVariables {
     private EnvironmentVariables() {}
 
     /** Returns the values by key name, and adds warnings about ignored variables. */
-    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings) {
+    static Map<String, RawValue> read(KeyTable table, Map<String, String> environment, List<String> warnings) {
         Map<String, Key<?>> keys = new LinkedHashMap<>();
-        Keys.all().forEach(key -> keys.put(key.environmentName(), key));
+        table.all().forEach(key -> keys.put(key.environmentName(), key));
         Map<String, RawValue> found = new LinkedHashMap<>();
         List<String> links = new ArrayList<>();
         List<String> others = new ArrayList<>();
@@ -43,11 +43,11 @@ final class EnvironmentVariables {
                 links.add(variable);
             } else if (key != null) {
                 RawValue given = RawValue.typed(text, "environment variable " + variable);
-                if (MisspelledVariables.isStrict(variable) || given.fits(key, warnings)) {
+                if (MisspelledVariables.isStrict(key) || given.fits(key, warnings)) {
                     found.put(key.name(), given);
                 }
             } else {
-                ignore(variable, others, warnings);
+                ignore(table, variable, others, warnings);
             }
         });
         warnOfServiceLinks(links, warnings);
@@ -70,8 +70,8 @@ final class EnvironmentVariables {
                 || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
     }
 
-    private static void ignore(String variable, List<String> others, List<String> warnings) {
-        Optional<String> message = MisspelledVariables.hint(variable)
+    private static void ignore(KeyTable table, String variable, List<String> others, List<String> warnings) {
+        Optional<String> message = MisspelledVariables.hint(variable, table.names())
                 .map(hint -> "environment variable " + variable + " sets nothing; " + hint
                         + ". Rename the variable if it belongs to another program");
         if (message.isEmpty()) {

@@ -5,6 +5,7 @@ import io.rollcall.client.settings.Setting;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -21,7 +22,7 @@ public record Key<T>(
         String name, String fallback, String allowed, String meaning, Function<String, T> reading, Kind kind) {
 
     /** How a file may write a value. */
-    enum Kind {
+    public enum Kind {
         /** The characters as written: {@code 0123} is not a number. */
         TEXT(""),
         /** Text that is the path of a file. */
@@ -52,7 +53,7 @@ public record Key<T>(
         }
     }
 
-    Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading) {
+    public Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading) {
         this(name, fallback, allowed, meaning, reading, Kind.TEXT);
     }
 
@@ -68,7 +69,7 @@ public record Key<T>(
         }
     }
 
-    static Key<Boolean> flag(String name, boolean fallback, String meaning) {
+    public static Key<Boolean> flag(String name, boolean fallback, String meaning) {
         Function<String, Boolean> reading = text -> switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on" -> true;
             case "false", "no", "off" -> false;
@@ -78,14 +79,14 @@ public record Key<T>(
     }
 
     /** A key whose value is one of these lower-case words, written in any letter case. */
-    static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
+    public static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
         return new Key<>(name, fallback, allowed, meaning, text -> Arrays.stream(words)
                 .filter(text::equalsIgnoreCase)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("not allowed")));
     }
 
-    static Key<Integer> number(String name, int fallback, int least, int most, String meaning) {
+    public static Key<Integer> number(String name, int fallback, int least, int most, String meaning) {
         Function<String, Integer> reading = text -> {
             int value = Integer.parseInt(BETWEEN_DIGITS.matcher(text).replaceAll(""));
             if (value < least || value > most) {
@@ -94,6 +95,14 @@ public record Key<T>(
             return value;
         };
         return new Key<>(name, Integer.toString(fallback), least + " to " + most, meaning, reading, Kind.SCALAR);
+    }
+
+    /** A key for a port that stays closed unless the key has a value; 0 picks a free port. */
+    public static Key<Optional<Integer>> optionalPort(String name, String meaning) {
+        Function<String, Integer> number = number(name, 0, 0, 65_535, meaning).reading();
+        Function<String, Optional<Integer>> reading =
+                text -> text.isBlank() ? Optional.empty() : Optional.of(number.apply(text));
+        return new Key<>(name, "", "0 to 65535", meaning, reading, Kind.SCALAR);
     }
 
     /** A key for a duration; default and bounds are written as in a file. */

@@ -18,10 +18,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * All configuration keys, in the order in which the documentation and {@code rollcall config} list them. Settings of the
+ * The configuration keys of every node; a feature declares its own. Settings of the
  * replication are declared in {@link ReplicatorSettings} and {@link ReplicaSettings}.
  */
 public final class Keys {
@@ -370,11 +369,7 @@ public final class Keys {
         }
     }
 
-    static @Nullable Key<?> find(String name) {
-        return ALL.stream().filter(key -> key.name().equals(name)).findFirst().orElse(null);
-    }
-
-    public static List<Key<?>> all() {
+    static List<Key<?>> core() {
         return Collections.unmodifiableList(ALL);
     }
 }

@@ -29,11 +29,11 @@ final class LegacyValues {
     }
 
     /** Replaces the text in {@code found} by the first release's reading where the node depends on that. */
-    static void keepWhereNeeded(Map<String, RawValue> found, List<String> warnings) {
+    static void keepWhereNeeded(KeyTable table, Map<String, RawValue> found, List<String> warnings) {
         LegacyValues readings = new LegacyValues(found);
         // Order matters: the data directory shows which name is in use, and both are needed to check the Raft group.
         Set<Key<?>> keys = new LinkedHashSet<>(List.of(Keys.DATA_DIR, Keys.NAME, Keys.RAFT_CLUSTER));
-        keys.addAll(Keys.all());
+        keys.addAll(table.all());
         for (Key<?> key : keys) {
             RawValue given = found.get(key.name());
             if (given == null || !key.kind().isText() || given.earlier().equals(given.text())) {

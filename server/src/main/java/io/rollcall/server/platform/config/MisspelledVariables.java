@@ -25,17 +25,19 @@ final class MisspelledVariables {
 
     private MisspelledVariables() {}
 
-    /** Whether this variable is a mistake for certain, if it sets nothing or has a value that is not allowed. */
+    /** Whether a variable with a value that the key does not allow stops the start. It does not for newer keys. */
+    static boolean isStrict(Key<?> key) {
+        return key.equals(Keys.ACCESS_STRICT_VIPS)
+                || List.of(STRICT_KEYS.split("\\s")).contains(key.name());
+    }
+
+    /** Whether a variable that sets nothing is certainly a mistake. */
     static boolean isStrict(String variable) {
         return hint(variable, List.of(STRICT_KEYS.split("\\s"))).isPresent();
     }
 
     /** Returns a clause that names the setting; empty if the variable resembles none. */
-    static Optional<String> hint(String variable) {
-        return hint(variable, Keys.all().stream().map(Key::name).toList());
-    }
-
-    private static Optional<String> hint(String variable, List<String> keys) {
+    static Optional<String> hint(String variable, List<String> keys) {
         List<String> names = keys.stream().map(key -> Key.environmentName(key)).toList();
         String nearest = NearNames.closest(variable, names);
         if (NearNames.distance(variable, nearest) <= NearNames.MAX_DISTANCE) {

@@ -43,7 +43,7 @@ final class PropertiesFile {
     }
 
     /** Returns the values by key name. */
-    static Map<String, RawValue> read(String text, String source) {
+    static Map<String, RawValue> read(KeyTable keys, String text, String source) {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -65,7 +65,7 @@ final class PropertiesFile {
             // Java would keep blanks and quotes around a value, which are never intended.
             RawValue typed = RawValue.typed(entries.getProperty(name, ""), source);
             String value = String.valueOf(typed.text());
-            Key<?> key = Keys.find(name);
+            Key<?> key = keys.find(name);
             // Where a key allows the empty value, as health.allow does, it has its own meaning.
             boolean isDefault = value.isEmpty() && key != null && !key.allows(value);
             found.put(name, isDefault ? RawValue.none(source) : new RawValue(value, value, source, typed.comment()));

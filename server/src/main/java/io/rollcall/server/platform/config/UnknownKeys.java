@@ -10,19 +10,21 @@ public final class UnknownKeys {
     private UnknownKeys() {}
 
     /** Throws {@link InvalidConfigException} with one line for each unknown name, so that one edit can fix them all. */
-    static void requireNone(Map<String, RawValue> found) {
+    static void requireNone(KeyTable keys, Map<String, RawValue> found) {
         String lines = found.entrySet().stream()
-                .filter(given -> Keys.find(given.getKey()) == null)
-                .map(given -> line(given.getKey(), given.getValue().source()))
+                .filter(given -> keys.find(given.getKey()) == null)
+                .map(given -> line(keys, given.getKey(), given.getValue().source()))
                 .collect(Collectors.joining("\n"));
         if (!lines.isEmpty()) {
             throw new InvalidConfigException(lines);
         }
     }
 
-    private static String line(String name, String source) {
+    private static String line(KeyTable keys, String name, String source) {
         return name + " (from " + source + ") "
-                + ofEureka(name).orElseGet(() -> "is no key; " + meant(name) + ". rollcall help settings lists all");
+                + ofEureka(name)
+                        .orElseGet(
+                                () -> "is no key; " + meant(keys.names(), name) + ". rollcall help settings lists all");
     }
 
     /** Returns a clause about a property of a Eureka server, without the subject; empty for any other name. */
@@ -33,8 +35,7 @@ public final class UnknownKeys {
                 : Optional.empty();
     }
 
-    private static String meant(String name) {
-        List<String> keys = Keys.all().stream().map(Key::name).toList();
+    private static String meant(List<String> keys, String name) {
         List<String> below =
                 keys.stream().filter(key -> key.startsWith(name + ".")).toList();
         if (!below.isEmpty()) {

@@ -22,21 +22,23 @@ final class YamlFile {
             .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
             .build();
 
+    private final KeyTable keys;
     private final YAMLParser parser;
     private final String source;
     private final Map<String, RawValue> found = new LinkedHashMap<>();
     private final List<String> warnings;
 
-    private YamlFile(YAMLParser parser, String source, List<String> warnings) {
+    private YamlFile(KeyTable keys, YAMLParser parser, String source, List<String> warnings) {
+        this.keys = keys;
         this.parser = parser;
         this.source = source;
         this.warnings = warnings;
     }
 
     /** Returns the values by key name, and adds a warning for each ignored part. */
-    static Map<String, RawValue> read(String text, String source, List<String> warnings) {
+    static Map<String, RawValue> read(KeyTable keys, String text, String source, List<String> warnings) {
         try (YAMLParser parser = YAML.createParser(text)) {
-            YamlFile file = new YamlFile(parser, source, warnings);
+            YamlFile file = new YamlFile(keys, parser, source, warnings);
             JsonToken root = parser.nextToken();
             if (root == JsonToken.START_OBJECT) {
                 file.mapping("");
@@ -68,7 +70,7 @@ final class YamlFile {
     private void mapping(String prefix) throws IOException {
         while (parser.nextToken() == JsonToken.FIELD_NAME) {
             String name = prefix + parser.currentName();
-            Key<?> key = Keys.find(name);
+            Key<?> key = keys.find(name);
             JsonToken value = parser.nextToken();
             if (key != null && key.kind().isList() && value.isStructStart()) {
                 put(name, RawValue.of(String.join(key.kind().separator, items(key)), source));
@@ -88,7 +90,7 @@ final class YamlFile {
     private void scalar(String name, @Nullable Key<?> key) throws IOException {
         RawValue value = scalar();
         boolean group =
-                key == null && Keys.all().stream().anyMatch(each -> each.name().startsWith(name + "."));
+                key == null && keys.all().stream().anyMatch(each -> each.name().startsWith(name + "."));
         if (value.text() == null && group) {
             return;
         }

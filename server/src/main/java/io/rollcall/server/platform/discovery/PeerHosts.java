@@ -2,6 +2,7 @@ package io.rollcall.server.platform.discovery;
 
 import io.rollcall.replication.peer.PeerAddress;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.URI;
@@ -12,6 +13,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,5 +70,17 @@ public final class PeerHosts {
             log.debug("cannot determine whether {} is an address of this machine", address, unknown);
             return false;
         }
+    }
+
+    /** Returns the hosts by which the sources call the node that listens on the given address. Blocks. */
+    public static Set<String> ownHosts(List<SourceState> sources, String bind, int port) {
+        Set<PeerAddress> peers = new TreeSet<>();
+        sources.forEach(source -> peers.addAll(source.peers()));
+        PeerHosts hosts = new PeerHosts(new InetSocketAddress(bind, port).getAddress());
+        hosts.lookUp(peers);
+        return peers.stream()
+                .filter(peer -> hosts.isSelf(peer, port))
+                .map(peer -> URI.create(peer.address()).getHost().replaceAll("[\\[\\]]", ""))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP server of a node: one listener with its filters, the workers and the routes. */
+/** One HTTP port of a node: a listener with its filters and routes. {@link HttpPorts} creates it. */
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
 
@@ -75,33 +75,26 @@ public final class HttpServer implements AutoCloseable {
     private final RequestDispatcher dispatcher;
     private final FastLane lane;
     private final InFlight inFlight = new InFlight();
-    private final Workers workers;
+
     private final Supplier<? extends Future<?>> endStreams;
     private final Duration grace;
     private final @Nullable AccessControl access;
 
-    /**
-     * Creates the server, which owns the workers.
-     *
-     * @param times measures the requests
-     * @param connections limits the connections, and decrypts them
-     * @param endpoints resources, their {@link FastPath}s, and providers for Jersey
-     * @param endStreams ends the answers that would go on for ever
-     * @param access decides who may send requests; null on a node without an access file
-     */
-    public HttpServer(
-            Config config,
-            RequestTimes times,
-            Connections connections,
-            HeapBudget budget,
-            Workers workers,
-            NodeState state,
+    HttpServer(
+            HttpPorts shared,
+            String host,
+            int port,
+            String contextPath,
             List<?> endpoints,
-            Supplier<? extends Future<?>> endStreams,
-            boolean withFastLane,
-            @Nullable AccessControl access) {
-        this.access = access;
-        this.workers = workers;
+            Supplier<? extends Future<?>> endStreams) {
+        Config config = shared.config();
+        RequestTimes times = shared.times();
+        Connections connections = shared.connections();
+        HeapBudget budget = shared.budget();
+        Workers workers = shared.workers();
+        NodeState state = shared.state();
+        boolean withFastLane = shared.tuning().fastLane();
+        access = shared.access();
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
         ReplySender sender = new ReplySender(workers, inFlight);
@@ -112,7 +105,7 @@ public final class HttpServer implements AutoCloseable {
         long bodyMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
         dispatcher = new RequestDispatcher(
                 routes, jersey, state, workers, sender, later, bodyMillis, System::nanoTime, times.refusals, budget);
-        listener = new NetworkListener("rollcall", config.get(Keys.BIND), config.get(Keys.PORT));
+        listener = new NetworkListener("rollcall", host, port);
         configure(listener);
         connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), budget, System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
@@ -120,7 +113,7 @@ public final class HttpServer implements AutoCloseable {
                 listener,
                 bodyMillis,
                 BodyLimit.BATCH.bytes(config),
-                plainPaths(routes, config.get(Keys.CONTEXT_PATH)),
+                plainPaths(routes, contextPath),
                 this::provesLogin,
                 times,
                 requests);
@@ -211,9 +204,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     public void start() throws IOException {
-        if (access != null) {
-            access.start();
-        }
+
         server.start();
     }
 
@@ -222,7 +213,7 @@ public final class HttpServer implements AutoCloseable {
         return listener.getPort();
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return routes.routes();
     }
 
@@ -253,11 +244,8 @@ public final class HttpServer implements AutoCloseable {
 
     private void stop() {
         server.shutdownNow();
-        workers.close();
+
         dispatcher.end();
-        if (access != null) {
-            access.close();
-        }
     }
 
     /** Ends the streams first. Otherwise Grizzly would wait the whole grace period for them, and then cut them off. */

@@ -18,7 +18,16 @@ public record NotReadyReason(Cause cause, Instant since, String detail, String l
         waitingFor = Collections.unmodifiableMap(new TreeMap<>(waitingFor));
     }
 
-    /** The kinds of reasons. Programs may rely on their names. */
+    /** Creates a reason without its time, which the node adds. */
+    public NotReadyReason(Cause cause, String detail, String look, Map<String, String> waitingFor) {
+        this(cause, Instant.EPOCH, detail, look, waitingFor);
+    }
+
+    public NotReadyReason since(Instant noticed) {
+        return new NotReadyReason(cause, noticed, detail, look, waitingFor);
+    }
+
+    /** The kinds of reasons, the most important first. Programs may rely on their names. */
     public enum Cause {
         STARTING,
         STOPPING,
@@ -28,12 +37,13 @@ public record NotReadyReason(Cause cause, Instant since, String detail, String l
         FIRST_SYNC,
         /** Peers answer, and cannot reach this node. */
         UNREACHABLE,
+        /** The heap has no room for all instances of the peers. */
+        HEAP,
         PERSISTENT_ENTRIES,
         /** The node may show old persistent entries. It stays ready. */
         STALE_PERSISTENT_ENTRIES,
         WARM_UP,
-        /** The heap has no room for all instances of the peers. */
-        HEAP,
+
         EUREKA_SERVERS
     }
 }

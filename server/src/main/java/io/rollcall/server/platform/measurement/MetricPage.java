@@ -31,6 +31,14 @@ public final class MetricPage {
         return add(name, Metric.Type.SUMMARY, meaning, labels);
     }
 
+    /** Returns a metric that the node itself has declared, so that a feature can add samples to it. */
+    public Metric declared(String name) {
+        return metrics.stream()
+                .filter(metric -> metric.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private Metric add(String name, Metric.Type type, String meaning, String... labels) {
         Metric metric = new Metric(name, type, meaning, List.of(labels));
         metrics.add(metric);

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,30 +48,24 @@ public final class CertificateWarnings {
     private final Config config;
     private final InstantSource wall;
     private final Supplier<? extends Collection<String>> ownHosts;
-    private final Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> inUse;
+    private final Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> inUse = new ConcurrentHashMap<>();
     private volatile List<String> current = List.of();
     private volatile Optional<LocalDate> raftEnd = Optional.empty();
 
-    /** Creates a check of the files, for a node that does not run. */
-    public CertificateWarnings(Config config, InstantSource wall, Supplier<? extends Collection<String>> ownHosts) {
-        this(config, wall, ownHosts, Map.of());
-    }
-
     /**
-     * Creates the check of a running node, which begins with {@link #start}.
+     * Creates the check, which a running node begins with {@link #start}.
      *
      * @param ownHosts returns the names and addresses by which other nodes call this one; may block
-     * @param inUse the certificates that the node has taken from each file. While there are none, the file counts
      */
-    public CertificateWarnings(
-            Config config,
-            InstantSource wall,
-            Supplier<? extends Collection<String>> ownHosts,
-            Map<Key<Optional<Path>>, Supplier<CertificatesInUse>> inUse) {
-        this.inUse = inUse;
+    public CertificateWarnings(Config config, InstantSource wall, Supplier<? extends Collection<String>> ownHosts) {
         this.config = config;
         this.wall = wall;
         this.ownHosts = ownHosts;
+    }
+
+    /** Checks the certificates that the node has taken from a file, instead of the file. */
+    public void follow(Key<Optional<Path>> file, Supplier<CertificatesInUse> taken) {
+        inUse.put(file, taken);
     }
 
     /** Checks now and every minute, on a loop that may block. */

@@ -6,19 +6,17 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
-import io.rollcall.server.protocol.peers.Membership;
+import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.format.NodeStatus;
 import java.time.Duration;
-import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
+import java.util.List;
 
 /** Describes this node as a Eureka server describes itself on its status page. */
-public record StatusReport(
-        Config config, NodeId self, Membership membership, IntSupplier port, LongSupplier nanos, long startedNanos) {
+public record StatusReport(NodeContext node, long startedNanos) {
     public NodeStatus status() {
         Runtime runtime = Runtime.getRuntime();
         return new NodeStatus(
@@ -26,20 +24,32 @@ public record StatusReport(
                         runtime.availableProcessors(),
                         runtime.totalMemory(),
                         runtime.totalMemory() - runtime.freeMemory(),
-                        Duration.ofNanos(nanos.getAsLong() - startedNanos)),
+                        Duration.ofNanos(node.environment().nanos() - startedNanos)),
                 new NodeStatus.Peers(
-                        config.get(Keys.PEERS).stream().map(PeerSource::entry).toList(),
-                        membership.peers(true),
-                        membership.peers(false)),
+                        node.config().get(Keys.PEERS).stream()
+                                .map(PeerSource::entry)
+                                .toList(),
+                        peers(true),
+                        peers(false)),
                 selfAsInstance());
+    }
+
+    /** Addresses of the peers that can be reached, or of those that cannot. */
+    private List<String> peers(boolean reached) {
+        return node.peers().view().peers().stream()
+                .filter(peer -> (peer.link() == ClusterView.Link.UP) == reached)
+                .filter(peer -> peer.link() != ClusterView.Link.SELF)
+                .map(peer -> peer.address().address())
+                .toList();
     }
 
     /** This node as an instance. It is not in the registry. */
     private RegisteredInstance selfAsInstance() {
-        String host = config.get(Keys.BIND);
-        int number = port.getAsInt();
+        String host = node.config().get(Keys.BIND);
+        int number = node.port();
+        NodeId self = node.core().replica().self();
         Instance instance = Instance.of(
-                        "ROLLCALL", config.get(Keys.NAME) + ":" + number, host, host, new Port(number, true))
+                        "ROLLCALL", node.config().get(Keys.NAME) + ":" + number, host, host, new Port(number, true))
                 .withLastDirtyTimestamp(self.incarnation());
         Registration registration =
                 new Registration(InstanceStatus.UNKNOWN, 0, 0, 0, 0, self.incarnation(), ActionType.ADDED, true);

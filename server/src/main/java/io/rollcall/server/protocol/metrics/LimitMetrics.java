@@ -4,16 +4,14 @@ import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.ReplicationCounters;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.protocol.peers.PeerGate;
-import io.rollcall.server.protocol.peers.PeerRefusal;
 import io.rollcall.server.registry.watch.WatchHub;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -25,8 +23,7 @@ record LimitMetrics(
         RequestTimes requests,
         WatchHub watches,
         Connections connections,
-        @Nullable AccessControl access,
-        @Nullable PeerGate gate)
+        @Nullable AccessControl access)
         implements MetricGroup {
     private static final String PREFIX = "limits.";
 
@@ -44,7 +41,7 @@ record LimitMetrics(
     public void read(MetricPage page) {
         Metric hits = page.counter(
                 "registry_limit_hits_total", "Refusals by a setting limits.*, whose name follows that prefix", "limit");
-        for (Key<?> limit : Keys.all()) {
+        for (Key<?> limit : KeyTable.CORE.all()) {
             if (limit.name().startsWith(PREFIX)) {
                 hits.add(hits(limit), limit.name().substring(PREFIX.length()));
             }
@@ -63,11 +60,6 @@ record LimitMetrics(
                 LongAdder count = refusals.get(status);
                 failures.add(count == null ? 0 : count.sum(), reason);
             });
-        }
-        if (gate != null) {
-            for (PeerRefusal why : PeerRefusal.values()) {
-                failures.add(gate.refused(why), "peer_" + why.name().toLowerCase(Locale.ROOT));
-            }
         }
     }
 }

@@ -17,5 +17,11 @@ record WatchMetrics(WatchHub watches) implements MetricGroup {
                 .add(watches.lagging(true), "poll");
         page.histogram("registry_watch_delivery_seconds", "Time from a change until it was written to a watcher")
                 .add(watches.deliveries());
+        page.histogram(
+                        "registry_propagation_seconds",
+                        "Time from a change here until a peer acknowledged it (peer_acked) or a watcher of this node was sent it"
+                                + " (watcher_sent)",
+                        "stage")
+                .add(watches.deliveries(), "watcher_sent");
     }
 }

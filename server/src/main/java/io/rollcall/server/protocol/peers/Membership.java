@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.peer.ClusterView;
@@ -11,45 +11,45 @@ import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.peer.ReplicatorSettings;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
-import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.http.NotReadyReason;
+import io.rollcall.server.platform.http.NotReadyReason.Cause;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
-import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.EurekaReport;
-import java.net.InetSocketAddress;
-import java.net.URI;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.Peers;
 import java.net.http.HttpClient;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connects a node to its peers: discovery, transport, replication and authentication. Idle without peers. */
-public final class Membership implements AutoCloseable {
+final class Membership implements Feature.Part, Peers {
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
 
     /** What becomes of writes that only this node had when it stopped. */
@@ -61,10 +61,10 @@ public final class Membership implements AutoCloseable {
     private static final Set<ClusterView.Link> UNHEARD =
             EnumSet.of(ClusterView.Link.NEW, ClusterView.Link.DOWN, ClusterView.Link.ONE_WAY);
 
-    private final ThreadLoop loop = new ThreadLoop("peers");
-    private final ThreadLoop lookups = new ThreadLoop("peer-lookups");
-    private final ExecutorService io = PeerHttpClient.threads("peer-io", 2);
-    private final SecureRandom chance = new SecureRandom();
+    private final TimeHistogram acknowledgements = new TimeHistogram();
+    private final NodeContext node;
+    private final Environment environment;
+    private final Loop loop;
     private final Config config;
     private final Replica replica;
     private final PeerReplicator replicator;
@@ -72,31 +72,34 @@ public final class Membership implements AutoCloseable {
     private final @Nullable PeerGate gate;
     private final AtomicBoolean begun = new AtomicBoolean();
 
-    public Membership(
-            Config config,
-            TlsFiles tls,
-            Replica replica,
-            HeapBudget budget,
-            Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
-        this.config = config;
-        this.replica = replica;
+    Membership(NodeContext node) {
+        this.node = node;
+        environment = node.environment();
+        loop = environment.loop("peers");
+        config = node.config();
+        replica = node.core().replica();
+        TlsFiles tls = node.tls();
         ClusterSecret secret =
                 config.get(Keys.CLUSTER_SECRET_FILE).map(ClusterSecret::read).orElse(null);
         replicator = new PeerReplicator(
                 replica,
-                transport(secret, tls),
+                environment.peerTransport(transport(secret, tls)),
                 loop,
-                new SplittableRandom(chance.nextLong()),
-                settings(config, budget),
-                delivery);
+                new SplittableRandom(environment.random().nextLong()),
+                settings(config, node.budget()),
+                node.deliveries()::watching);
+        replicator.onAcknowledged(acknowledgements::add);
         discovery = new Discovery(
                 config.get(Keys.PEERS),
                 AddressForm.NODE,
                 tls.outgoing().isPresent() ? "https" : "http",
                 new JdkDns(),
-                lookups,
+                environment.loop("peer-lookups"),
                 this::told);
-        gate = secret == null ? null : new PeerGate(secret, chance, loop::nanos);
+        gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
+        if (!config.get(Keys.PEERS).isEmpty()) {
+            replica.synced(false);
+        }
     }
 
     private static ReplicatorSettings settings(Config config, HeapBudget budget) {
@@ -110,6 +113,7 @@ public final class Membership implements AutoCloseable {
             return (to, kind, request, whenDone) ->
                     whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
         }
+        Executor io = environment.threads("peer-io", 2);
         HttpClient.Builder http = PeerHttpClient.settings(io);
         tls.outgoing().ifPresent(http::sslContext);
         return new HttpPeerTransport(
@@ -117,18 +121,17 @@ public final class Membership implements AutoCloseable {
                 io,
                 secret,
                 replica::self,
-                chance,
+                environment.random(),
                 HttpPeerTransport.MAX_ANSWER_BYTES);
     }
 
-    /** Marks the node as not synchronized if it has peers. Must run before the node answers any request. */
-    public void prepare() {
-        if (!config.get(Keys.PEERS).isEmpty()) {
-            replica.synced(false);
-        }
+    @Override
+    public List<?> routes() {
+        return List.of(new PeerResource(gate, replicator::answer));
     }
 
     /** Starts replication once the address of a peer is known, or after the synchronization timeout. */
+    @Override
     public void start() {
         discovery.start();
         if (config.get(Keys.PEERS).isEmpty()) {
@@ -160,99 +163,72 @@ public final class Membership implements AutoCloseable {
         }
     }
 
-    public PeerReplicator replicator() {
-        return replicator;
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(this);
     }
 
-    public @Nullable PeerGate gate() {
-        return gate;
+    @Override
+    public ClusterView view() {
+        return replicator.view();
     }
 
-    /** @param more counters of other parts of the node */
-    public ClusterReport report(EurekaReport eureka, Map<String, Long> more, TlsReport tls) {
-        ClusterView view = replicator.view();
-        Map<String, Long> counters = new TreeMap<>(view.counters());
-        counters.putAll(more);
+    @Override
+    public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
+        replicator.queryDelivery(query, whenAll);
+    }
+
+    @Override
+    public ClusterReport addTo(ClusterReport report) {
+        return report.withPeers(
+                        view(), discovery.states(), config.setting(Keys.PEERS).source())
+                .withCounters(gate == null ? Map.of() : gate.counters());
+    }
+
+    @Override
+    public void metrics(MetricPage page) {
+        new ClusterMetrics(node.peers().view()).read(page);
+        page.declared("registry_propagation_seconds").add(acknowledgements, "peer_acked");
         if (gate != null) {
-            counters.putAll(gate.counters());
+            Metric failures = page.declared("registry_auth_failures_total");
+            for (PeerRefusal why : PeerRefusal.values()) {
+                failures.add(gate.refused(why), "peer_" + why.name().toLowerCase(Locale.ROOT));
+            }
         }
-        return new ClusterReport(
-                new ClusterView(
-                        view.self(),
-                        view.ready(),
-                        view.notReadyBecause(),
-                        view.fenced(),
-                        view.nodes(),
-                        view.peers(),
-                        counters),
-                discovery.states(),
-                config.setting(Keys.PEERS).source(),
-                eureka,
-                tls);
     }
 
-    /** The hosts by which the key {@code peers} calls this node, which listens on {@code port}. Blocks. */
-    public Set<String> ownHosts(int port) {
-        Set<PeerAddress> peers = new TreeSet<>();
-        discovery.states().forEach(state -> peers.addAll(state.peers()));
-        PeerHosts hosts = new PeerHosts(new InetSocketAddress(config.get(Keys.BIND), port).getAddress());
-        hosts.lookUp(peers);
-        return peers.stream()
-                .filter(peer -> hosts.isSelf(peer, port))
-                .map(peer -> URI.create(peer.address()).getHost().replaceAll("[\\[\\]]", ""))
-                .collect(Collectors.toCollection(TreeSet::new));
+    @Override
+    public boolean mayBeRead() {
+        return replica.isSynced();
     }
 
-    /** Why the replicator is not ready, if it is not. */
-    public NotReadyReason.Cause notReadyCause() {
+    @Override
+    public List<NotReadyReason> notReadyBecause() {
+        String detail = replicator.notReadyBecause();
+        if (detail.isEmpty()) {
+            return List.of();
+        }
         if (replica.fenced().isPresent()) {
-            return NotReadyReason.Cause.SAME_NAME;
+            return List.of(new NotReadyReason(Cause.SAME_NAME, detail, "the setting name of both processes", Map.of()));
         }
-        return replica.isSynced() ? NotReadyReason.Cause.UNREACHABLE : NotReadyReason.Cause.FIRST_SYNC;
+        if (replica.isSynced()) {
+            String look = "the setting peers of the other nodes, which must lead to this one";
+            return List.of(new NotReadyReason(Cause.UNREACHABLE, detail, look, missing()));
+        }
+        String look = "these peers and the setting peers; after sync.timeout, this node goes on without them";
+        return List.of(new NotReadyReason(Cause.FIRST_SYNC, detail, look, missing()));
     }
 
     /**
      * Returns the peers that do not answer or do not reach this node, and the entries of {@code peers} that name none,
      * each with the last failure.
      */
-    public Map<String, String> missing() {
+    private Map<String, String> missing() {
         Map<String, String> missing = discovery.withoutPeers();
-        replicator.view().peers().stream()
+        view().peers().stream()
                 .filter(peer -> UNHEARD.contains(peer.link()))
                 .forEach(peer -> missing.put(peer.address().address(), peer.detail()));
         return missing;
-    }
-
-    /** Names of the ready nodes: this node if it is ready, and the peers that it can reach. */
-    public Set<String> ready() {
-        ClusterView view = replicator.view();
-        Set<String> ready = new TreeSet<>();
-        if (view.ready()) {
-            ready.add(view.self().name());
-        }
-        for (ClusterView.Peer peer : view.peers()) {
-            if (peer.link() == ClusterView.Link.UP) {
-                peer.node().ifPresent(node -> ready.add(node.name()));
-            }
-        }
-        return ready;
-    }
-
-    /** Address of the node with this name; empty if no configured peer has answered under it. */
-    public Optional<String> urlOf(String node) {
-        return replicator.view().peers().stream()
-                .filter(peer -> peer.node().filter(id -> id.name().equals(node)).isPresent())
-                .map(peer -> peer.address().address())
-                .findFirst();
-    }
-
-    /** Addresses of the peers that can be reached, or of those that cannot. */
-    public List<String> peers(boolean reached) {
-        return replicator.view().peers().stream()
-                .filter(peer -> (peer.link() == ClusterView.Link.UP) == reached)
-                .filter(peer -> peer.link() != ClusterView.Link.SELF)
-                .map(peer -> peer.address().address())
-                .toList();
     }
 
     private void finish() {
@@ -276,9 +252,7 @@ public final class Membership implements AutoCloseable {
     @Override
     public void close() {
         discovery.stop();
-        lookups.close();
+
         finish();
-        loop.close();
-        io.shutdown();
     }
 }

@@ -4,7 +4,7 @@ import static io.rollcall.server.cli.doctor.FindingsOf.assertNoProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 
-import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,11 +47,11 @@ class EffectCheckTest {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "health:\n  enabled: false\n  parallel: 5\n");
 
         assertProblem(
-                new EffectCheck(Config.resolve(Optional.of(file), Map.of(), Map.of())),
+                new EffectCheck(Features.resolve(Optional.of(file), Map.of(), Map.of())),
                 "health.parallel has no effect, because health.enabled is false",
                 "remove: health.parallel: 5   (file " + file + ")");
         assertProblem(
-                new EffectCheck(Config.resolve(Optional.empty(), Map.of("ROLLCALL_TLS_REQUIRED", "false"), Map.of())),
+                new EffectCheck(Features.resolve(Optional.empty(), Map.of("ROLLCALL_TLS_REQUIRED", "false"), Map.of())),
                 "tls.required has no effect",
                 "remove: ROLLCALL_TLS_REQUIRED=false");
     }

@@ -4,7 +4,7 @@ import static io.rollcall.server.cli.doctor.FindingsOf.assertNoProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 
-import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class FileCheckTest {
         secret("rw-------");
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "cluster-secret-file: cluster-secret\n");
 
-        assertNoProblem(new FileCheck(Config.resolve(Optional.of(file), Map.of(), Map.of())));
+        assertNoProblem(new FileCheck(Features.resolve(Optional.of(file), Map.of(), Map.of())));
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class ConfigCommandTest {
 
         assertThat(run.code()).as(run.err()).isZero();
         JsonNode settings = new ObjectMapper().readTree(run.out());
-        assertThat(settings).hasSize(Keys.all().size());
+        assertThat(settings).hasSize(Features.KEYS.all().size());
         assertThat(settings.at("/eureka-peers/value").asText()).isEqualTo("http://***@eureka:8761/eureka/");
         assertThat(settings.at("/eureka-peers/source").asText()).isEqualTo("flag --eureka-peers");
         assertThat(settings.at("/port/value").asText()).isEqualTo("8761");

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.discovery.PeerSource;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -26,12 +27,12 @@ class ConfigFileTest {
     private final List<String> warnings = new ArrayList<>();
 
     private Map<String, RawValue> read(String text) throws IOException {
-        return ConfigFile.read(Files.writeString(folder.resolve("rollcall.conf"), text), warnings);
+        return ConfigFile.read(KeyTable.CORE, Files.writeString(folder.resolve("rollcall.conf"), text), warnings);
     }
 
     private Config config(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.conf"), text);
-        return Config.resolve(Optional.of(file), Map.of(), Map.of());
+        return Features.resolve(Optional.of(file), Map.of(), Map.of());
     }
 
     @ParameterizedTest
@@ -41,7 +42,7 @@ class ConfigFileTest {
         String text = "\uFEFF# für alle\nport: 1\nname: a\n".replace("\n", ends);
         Path file = Files.write(folder.resolve("rollcall.yaml"), text.getBytes(Charset.forName(charset)));
 
-        Map<String, RawValue> found = ConfigFile.read(file, warnings);
+        Map<String, RawValue> found = ConfigFile.read(KeyTable.CORE, file, warnings);
 
         assertThat(found).containsOnlyKeys("port", "name");
         assertThat(found.get("name")).isEqualTo(RawValue.of("a", "file " + file));
@@ -183,7 +184,7 @@ class ConfigFileTest {
     void a_carriage_return_after_the_file_name_is_ignored() throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "port: 1");
 
-        assertThat(Config.resolve(Optional.of(Path.of(file + "\r")), Map.of(), Map.of())
+        assertThat(Features.resolve(Optional.of(Path.of(file + "\r")), Map.of(), Map.of())
                         .get(Keys.PORT))
                 .isEqualTo(1);
     }

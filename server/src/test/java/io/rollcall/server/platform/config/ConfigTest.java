@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class ConfigTest {
     }
 
     private Config fromFile(String yaml) throws IOException {
-        return Config.resolve(Optional.of(file(yaml)), Map.of(), Map.of());
+        return Features.resolve(Optional.of(file(yaml)), Map.of(), Map.of());
     }
 
     @Test
@@ -43,7 +44,7 @@ class ConfigTest {
         Path file = file("port: 1001\nname: from-file\ncache-mib: 1\n");
         Map<String, String> environment = Map.of("ROLLCALL_PORT", "1002", "ROLLCALL_NAME", "from-environment");
 
-        Config config = Config.resolve(Optional.of(file), environment, Map.of("port", "1003"));
+        Config config = Features.resolve(Optional.of(file), environment, Map.of("port", "1003"));
 
         assertThat(config.get(Keys.PORT)).isEqualTo(1003);
         assertThat(config.get(Keys.NAME)).isEqualTo("from-environment");
@@ -100,7 +101,7 @@ class ConfigTest {
             String yaml, String where, String allowed) throws IOException {
         Path file = file(yaml);
 
-        assertThatThrownBy(() -> Config.resolve(Optional.of(file), Map.of(), Map.of()))
+        assertThatThrownBy(() -> Features.resolve(Optional.of(file), Map.of(), Map.of()))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(where)
                 .hasMessageContaining(allowed)
@@ -174,18 +175,18 @@ class ConfigTest {
     void the_message_names_a_missing_file() {
         Path missing = folder.resolve("missing.yaml");
 
-        assertThatThrownBy(() -> Config.resolve(Optional.of(missing), Map.of(), Map.of()))
+        assertThatThrownBy(() -> Features.resolve(Optional.of(missing), Map.of(), Map.of()))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(missing + " does not exist");
     }
 
     @Test
     void the_message_for_an_unknown_environment_variable_lists_the_known_ones() {
-        assertThatThrownBy(() -> Config.resolve(Optional.empty(), Map.of("ROLLCALL_PROT", "1"), Map.of()))
+        assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of("ROLLCALL_PROT", "1"), Map.of()))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining("environment variable ROLLCALL_PROT sets nothing")
                 .hasMessageContaining("ROLLCALL_PORT");
-        assertThatThrownBy(() -> Config.resolve(Optional.empty(), Map.of("ROLLCALL_PORT", "x"), Map.of()))
+        assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of("ROLLCALL_PORT", "x"), Map.of()))
                 .hasMessage("port: 'x' (from environment variable ROLLCALL_PORT) is not allowed; use 0 to 65535");
     }
 
@@ -193,7 +194,7 @@ class ConfigTest {
     void rollcall_config_and_variables_of_other_programs_are_not_settings() {
         Map<String, String> environment = Map.of("ROLLCALL_CONFIG", "elsewhere.yaml", "PATH", "/bin");
 
-        assertThat(Config.resolve(Optional.empty(), environment, Map.of()).get(Keys.PORT))
+        assertThat(Features.resolve(Optional.empty(), environment, Map.of()).get(Keys.PORT))
                 .isEqualTo(8761);
     }
 }

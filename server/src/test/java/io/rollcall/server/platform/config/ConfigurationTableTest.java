@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class ConfigurationTableTest {
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : Features.KEYS.all()) {
             String fallback = key.fallback().isEmpty() ? "" : "`" + key.fallback() + "`";
             table.append("| `%s` | %s | %s | %s |\n".formatted(key.name(), fallback, allowed(key), key.meaning()));
         }

@@ -15,7 +15,7 @@ class EnvironmentVariablesTest {
     private final List<String> warnings = new ArrayList<>();
 
     private Map<String, RawValue> read(Map<String, String> environment) {
-        return EnvironmentVariables.read(environment, warnings);
+        return EnvironmentVariables.read(KeyTable.CORE, environment, warnings);
     }
 
     @ParameterizedTest

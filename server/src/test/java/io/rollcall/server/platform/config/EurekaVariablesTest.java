@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ class EurekaVariablesTest {
     private static Config inImage(Map<String, String> variables, Map<String, String> flags) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.put(EurekaVariables.SWITCH, "true");
-        return Config.resolve(Optional.empty(), environment, flags);
+        return Features.resolve(Optional.empty(), environment, flags);
     }
 
     @Test
@@ -110,7 +111,7 @@ class EurekaVariablesTest {
 
     @Test
     void outside_the_image_they_mean_nothing() {
-        assertThat(Config.resolve(Optional.empty(), EUREKA, Map.of()).get(Keys.PORT))
+        assertThat(Features.resolve(Optional.empty(), EUREKA, Map.of()).get(Keys.PORT))
                 .isEqualTo(8761);
     }
 }

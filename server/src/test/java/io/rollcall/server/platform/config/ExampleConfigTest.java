@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,7 @@ class ExampleConfigTest {
 
     @Test
     void the_example_as_it_is_changes_nothing() {
-        assertThat(Config.resolve(Optional.of(EXAMPLE), Map.of(), Map.of()).describe())
+        assertThat(Features.resolve(Optional.of(EXAMPLE), Map.of(), Map.of()).describe())
                 .isEqualTo(Config.of(Map.of()).describe());
     }
 
@@ -24,7 +25,7 @@ class ExampleConfigTest {
         String all = Files.readString(EXAMPLE).replaceAll("(?m)^#(?=\\S)", "");
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), all);
 
-        Config config = Config.resolve(Optional.of(file), Map.of(), Map.of());
+        Config config = Features.resolve(Optional.of(file), Map.of(), Map.of());
 
         assertThat(config.get(Keys.NAME)).isEqualTo("a");
         assertThat(config.get(Keys.RAFT_MEMBERS)).hasSize(3);

@@ -32,7 +32,7 @@ class LegacyValuesTest {
     }
 
     private String effective(String key) {
-        LegacyValues.keepWhereNeeded(found, warnings);
+        LegacyValues.keepWhereNeeded(KeyTable.CORE, found, warnings);
         RawValue value = found.get(key);
         return value == null ? "" : String.valueOf(value.text());
     }

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.discovery.PeerSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ class NamedPathsTest {
     Path folder = Path.of(".");
 
     private Config config(String yaml, Map<String, String> flags) throws IOException {
-        return Config.resolve(Optional.of(Files.writeString(folder.resolve("rollcall.yaml"), yaml)), Map.of(), flags);
+        return Features.resolve(Optional.of(Files.writeString(folder.resolve("rollcall.yaml"), yaml)), Map.of(), flags);
     }
 
     @Test

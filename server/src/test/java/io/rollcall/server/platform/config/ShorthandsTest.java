@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class ShorthandsTest {
 
     private String replaced(String key, String raw) {
         return String.valueOf(new Shorthands(ENVIRONMENT, warnings)
-                .replace(Objects.requireNonNull(Keys.find(key)), RawValue.typed(raw, "file x"))
+                .replace(Objects.requireNonNull(KeyTable.CORE.find(key)), RawValue.typed(raw, "file x"))
                 .text());
     }
 
@@ -94,7 +95,7 @@ class ShorthandsTest {
     void both_file_formats_have_them(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.conf"), text);
 
-        Config config = Config.resolve(Optional.of(file), ENVIRONMENT, Map.of());
+        Config config = Features.resolve(Optional.of(file), ENVIRONMENT, Map.of());
 
         assertThat(config.get(Keys.DATA_DIR)).isEqualTo(Path.of("/home/ann/x"));
         assertThat(config.get(Keys.PORT)).isEqualTo(9000);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.registry.health.spec.CheckRules;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,7 +25,7 @@ class SpellingsTest {
 
     private Config fromFile(String yaml) throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), yaml);
-        return Config.resolve(Optional.of(file), Map.of(), Map.of());
+        return Features.resolve(Optional.of(file), Map.of(), Map.of());
     }
 
     @ParameterizedTest
@@ -111,7 +112,7 @@ class SpellingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "~", "null", "# http://b:8761"})
     void a_key_without_a_value_keeps_its_default(String nothing) throws IOException {
-        for (Key<?> key : Keys.all()) {
+        for (Key<?> key : KeyTable.CORE.all()) {
             Config config = fromFile(key.name() + ": " + nothing + "\n");
 
             assertThat(config.setting(key).text()).as(key.name()).isEqualTo(key.fallback());

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.Features;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class UnknownKeysTest {
                 """);
         String is = " (from file " + file + ") is a setting of a Eureka server; ";
 
-        assertThatThrownBy(() -> Config.resolve(Optional.of(file), Map.of(), Map.of()))
+        assertThatThrownBy(() -> Features.resolve(Optional.of(file), Map.of(), Map.of()))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessage(String.join(
                         "\n",

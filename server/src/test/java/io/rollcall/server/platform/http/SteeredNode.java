@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.http;
 
-import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -9,23 +8,27 @@ import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.node.ApiServer;
+import io.rollcall.server.node.Features;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RunningNode;
-import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.node.TestEnvironment;
+import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.http.route.Route;
-import io.rollcall.server.platform.measurement.TimeHistogram;
+import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.format.NodeStatus;
 import io.rollcall.server.registry.persistent.MemoryStore;
-import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.testkit.HttpTarget;
@@ -35,21 +38,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node with a real socket, whose clock and readiness the test controls. */
 public final class SteeredNode implements HttpTarget, AutoCloseable {
-    public static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
+    public static final Instant START = VirtualTime.START;
 
     private static final NodeId SELF = new NodeId("steered", START.toEpochMilli());
     private static final long HEAP = Runtime.getRuntime().maxMemory();
@@ -70,10 +73,9 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     /** Looks at its files only when the test calls {@link TlsFiles#refresh}. */
     public final TlsFiles tls;
 
-    private final AtomicLong nanos;
-    private final ThreadLoop loop = new ThreadLoop("steered-entries");
-    private final ThreadLoop watchLoop = new ThreadLoop("steered-watches");
-    private final HttpServer server;
+    public final Node node;
+
+    private final VirtualTime time;
 
     /** @param settings in addition to the defaults for tests, each of the form {@code key=value} */
     public SteeredNode(String... settings) {
@@ -82,7 +84,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
 
     /** @param more creates additional resources */
     public SteeredNode(Function<Executor, List<?>> more, String... settings) {
-        this(SELF, new AtomicLong(), null, RunningNode.settings(settings), true, more, HEAP);
+        this(SELF, new VirtualTime(), null, RunningNode.settings(settings), true, more, HEAP);
     }
 
     /** Creates a node without the fast lane. */
@@ -91,86 +93,94 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     }
 
     public static SteeredNode of(Map<String, String> settings, boolean withLane) {
-        return new SteeredNode(SELF, new AtomicLong(), null, settings, withLane, later -> List.of(), HEAP);
+        return new SteeredNode(SELF, new VirtualTime(), null, settings, withLane, later -> List.of(), HEAP);
     }
 
     /** Creates a node with the heap budget of another heap than that of this process. */
     public static SteeredNode withHeap(long heapBytes, String... settings) {
         return new SteeredNode(
-                SELF, new AtomicLong(), null, RunningNode.settings(settings), true, later -> List.of(), heapBytes);
+                SELF, new VirtualTime(), null, RunningNode.settings(settings), true, later -> List.of(), heapBytes);
     }
 
     /**
      * Creates one of several nodes.
      *
-     * @param nanos the time that has passed since {@link #START}
+     * @param time the clock that they share
      * @param store the store of the persistent entries
      */
-    public static SteeredNode sharing(NodeId self, AtomicLong nanos, MemoryStore store) {
-        return new SteeredNode(self, nanos, store, Map.of(), true, later -> List.of(), HEAP);
+    public static SteeredNode sharing(NodeId self, VirtualTime time, MemoryStore store) {
+        return new SteeredNode(self, time, store, Map.of(), true, later -> List.of(), HEAP);
     }
 
     private SteeredNode(
             NodeId self,
-            AtomicLong nanos,
+            VirtualTime time,
             @Nullable MemoryStore shared,
             Map<String, String> settings,
             boolean lane,
             Function<Executor, List<?>> more,
             long heapBytes) {
-        this.nanos = nanos;
+        this.time = time;
         Map<String, String> all = new TreeMap<>(
                 Map.of("port", "0", "shutdown.grace", "0ms", "limits.instances", "1000", "cache-mib", "1"));
         all.putAll(settings);
-        Config config = Config.of(all);
-        InstantSource wall = () -> START.plusNanos(nanos.get());
-        RegistryCore core = RegistryCore.create(
-                config,
-                self,
-                new RegistryCore.Environment(
-                        wall, nanos::get, new SplittableRandom(self.hashCode()), loop, watchLoop, heapBytes),
-                caller -> true,
-                state::mayBeRead);
-        budget = core.budget();
-        replica = core.replica();
-        registry = core.registry();
-        watches = core.watches();
-        store = shared == null ? new MemoryStore("steered", wall) : shared;
-        core.entries().join(replica, store, PersistentEntries.NOBODY);
-        drains = new DeliveryTracker(
-                watches, core.source(), (told, whenAll) -> others.ask(told, whenAll), watchLoop, self.hashCode());
-        NodeStatus status = new NodeStatus(
-                new NodeStatus.Machine(1, 1, 1, Duration.ZERO),
-                new NodeStatus.Peers(List.of(), List.of(), List.of()),
-                null);
-        tls = TlsFiles.open(config);
-        server = ApiServer.create(
-                config,
-                new Connections(config, tls),
-                core,
-                drains,
-                wall,
-                () -> status,
-                state,
-                () -> cluster,
-                new TimeHistogram(),
-                null,
-                (kind, request) -> request,
-                lane,
-                more);
+        all.putIfAbsent("name", self.name());
+        all.putIfAbsent("health.enabled", "false");
+        store = shared == null ? new MemoryStore("steered", time) : shared;
+        List<Feature> features = new ArrayList<>(Features.ALL);
+        if (shared != null) {
+            // The test replicates by hand.
+            features.removeIf(PeersFeature.class::isInstance);
+        }
+        features.add(0, context -> new SteeredPeers());
+        features.add(context -> state);
+        features.add(
+                context -> Feature.Part.of(more.apply(context.http().workers().executor(WorkerPool.RESPONSES))));
+        features.add(context -> new Feature.Part() {
+            @Override
+            public ClusterReport addTo(ClusterReport report) {
+                return cluster;
+            }
+        });
+        Environment.HttpTuning usual = Environment.HttpTuning.DEFAULT;
+        Environment.HttpTuning tuning = new Environment.HttpTuning(usual.firstByte(), usual.stalledClient(), lane);
+        node = new Node(Features.config(all), new TestEnvironment(time, heapBytes, tuning, store), features);
+        budget = node.budget();
+        replica = node.core().replica();
+        registry = node.registry();
+        watches = node.core().watches();
+        drains = node.deliveries();
+        tls = node.tls();
         try {
-            server.start();
+            node.start();
         } catch (IOException taken) {
             throw new UncheckedIOException(taken);
         }
     }
 
+    private final class SteeredPeers implements Feature.Part, Peers {
+        @Override
+        public Optional<Peers> peers() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public ClusterView view() {
+            return cluster.view();
+        }
+
+        @Override
+        public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
+            others.ask(query, whenAll);
+        }
+    }
+
     public int port() {
-        return server.port();
+        return node.port();
     }
 
     public List<Route> routes() {
-        return server.routes();
+        return node.routes();
     }
 
     /** Returns method and path template of each route. */
@@ -207,16 +217,12 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
 
     @Override
     public String url() {
-        return "http://127.0.0.1:" + server.port();
+        return "http://127.0.0.1:" + node.port();
     }
 
     /** Advances the clock, with the regular ticks of a node. */
     public void pass(Duration duration) {
-        long until = nanos.get() + duration.toNanos();
-        while (nanos.get() < until) {
-            nanos.set(Math.min(nanos.get() + 200_000_000, until));
-            replica.tick();
-        }
+        time.pass(duration);
     }
 
     /** Creates an instance that is UP, renews every 30 s and has a lease of 90 s. */
@@ -290,8 +296,6 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
 
     @Override
     public void close() {
-        server.close();
-        watchLoop.close();
-        loop.close();
+        node.close();
     }
 }

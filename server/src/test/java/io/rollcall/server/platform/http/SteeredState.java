@@ -1,10 +1,11 @@
 package io.rollcall.server.platform.http;
 
+import io.rollcall.server.protocol.Feature;
 import java.util.List;
 import java.util.Map;
 
 /** A node state that the test controls. It is ready at first, and reads are allowed. */
-public final class SteeredState implements NodeState {
+public final class SteeredState implements Feature.Part {
     private volatile List<NotReadyReason> reasons = List.of();
     private volatile boolean readable = true;
 

@@ -99,8 +99,9 @@ class CertificateWarningsTest {
         CertificateWarnings warnings = new CertificateWarnings(
                 Config.of(Map.of("tls.certificates-file", file, "raft.tls-certificates-file", file)),
                 () -> now,
-                () -> List.of("10.0.0.1"),
-                Map.of(Keys.TLS_CERTIFICATES_FILE, used::inUse, Keys.RAFT_CERTIFICATES_FILE, used::inUse));
+                () -> List.of("10.0.0.1"));
+        warnings.follow(Keys.TLS_CERTIFICATES_FILE, used::inUse);
+        warnings.follow(Keys.RAFT_CERTIFICATES_FILE, used::inUse);
 
         Files.write(
                 old.certificate(),

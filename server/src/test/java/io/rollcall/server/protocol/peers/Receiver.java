@@ -1,32 +1,32 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.node.ApiServer;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.Node;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.http.HttpServer;
-import io.rollcall.server.platform.http.SteeredState;
-import io.rollcall.server.platform.http.connections.Connections;
-import io.rollcall.server.platform.measurement.TimeHistogram;
-import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.format.NodeStatus;
-import io.rollcall.server.registry.watch.DeliveryTracker;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.protocol.eureka.EurekaFeature;
+import io.rollcall.server.protocol.v1.NativeApiFeature;
+import io.rollcall.server.registry.Caller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The receiving side of a node: its HTTP front with a {@link PeerGate}, and answers defined by the test. */
 final class Receiver implements AutoCloseable {
-    private final ThreadLoop loop = new ThreadLoop("receiver");
-    private final HttpServer door;
+    private final Node node;
 
     /** Null if the node belongs to no cluster. */
     final @Nullable PeerGate gate;
@@ -37,42 +37,13 @@ final class Receiver implements AutoCloseable {
     Receiver(@Nullable ClusterSecret secret, Map<String, String> values, PeerMessageHandler answers) {
         Map<String, String> all = new TreeMap<>(Map.of("port", "0", "shutdown.grace", "0ms"));
         all.putAll(values);
-        Config config = Config.of(all);
-        InstantSource wall = InstantSource.system();
-        RegistryCore core = RegistryCore.create(
-                config,
-                new NodeId("b", 1),
-                new RegistryCore.Environment(wall, System::nanoTime, new SecureRandom(), loop, loop),
-                caller -> {
-                    whenAsked.run();
-                    return true;
-                },
-                () -> false);
-        NodeStatus status = new NodeStatus(
-                new NodeStatus.Machine(1, 1, 1, Duration.ZERO),
-                new NodeStatus.Peers(List.of(), List.of(), List.of()),
-                null);
         gate = secret == null ? null : new PeerGate(secret, new SecureRandom(), System::nanoTime);
-        door = ApiServer.create(
-                config,
-                new Connections(config, TlsFiles.open(config)),
-                core,
-                new DeliveryTracker(
-                        core.watches(), core.source(), (told, whenAll) -> whenAll.accept(Map.of()), loop, 1),
-                wall,
-                () -> {
-                    whenAsked.run();
-                    return status;
-                },
-                new SteeredState(),
-                () -> ClusterReport.alone(core.replica().self()),
-                new TimeHistogram(),
-                gate,
-                answers,
-                true,
-                responses -> List.of());
+        node = new Node(
+                Config.of(all),
+                new SystemEnvironment(),
+                List.of(context -> new Answers(context, answers), new NativeApiFeature()));
         try {
-            door.start();
+            node.start();
         } catch (IOException taken) {
             throw new UncheckedIOException(taken);
         }
@@ -82,8 +53,49 @@ final class Receiver implements AutoCloseable {
         this(ClusterSecret.of(Sender.SECRET), Map.of(), answers);
     }
 
+    /** Takes the place of the replication, and has the Eureka API. */
+    private final class Answers implements Feature.Part, Peers {
+        private final NodeContext context;
+        private final PeerMessageHandler answers;
+
+        Answers(NodeContext context, PeerMessageHandler answers) {
+            this.context = context;
+            this.answers = answers;
+        }
+
+        @Override
+        public List<?> routes() {
+            List<Object> routes =
+                    new ArrayList<>(new EurekaFeature().open(context).routes());
+            routes.add(new PeerResource(gate, answers));
+            return routes;
+        }
+
+        @Override
+        public boolean trusts(Caller caller) {
+            whenAsked.run();
+            return true;
+        }
+
+        @Override
+        public Optional<Peers> peers() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public ClusterView view() {
+            whenAsked.run();
+            return ClusterReport.alone(context.core().replica().self()).view();
+        }
+
+        @Override
+        public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
+            whenAll.accept(Map.of());
+        }
+    }
+
     int port() {
-        return door.port();
+        return node.port();
     }
 
     long refused(PeerRefusal why) {
@@ -92,7 +104,6 @@ final class Receiver implements AutoCloseable {
 
     @Override
     public void close() {
-        door.close();
-        loop.close();
+        node.close();
     }
 }

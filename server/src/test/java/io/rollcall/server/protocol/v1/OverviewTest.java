@@ -145,7 +145,7 @@ class OverviewTest {
 
         assertThat(told.path("version").asText()).isNotBlank();
         assertThat(told.path("java").asText()).isEqualTo(Runtime.version().toString());
-        assertThat(told.path("node").asText()).isEqualTo("rollcall");
+        assertThat(told.path("node").asText()).isEqualTo("steered");
     }
 
     @ParameterizedTest

@@ -328,7 +328,7 @@ class WatchAcrossNodesTest {
         }
 
         private void renew() {
-            if (mesh.nanos.get() / 1_000_000_000 % 5 == 0) {
+            if (mesh.time.nanos() / 1_000_000_000 % 5 == 0) {
                 alive.forEach((key, node) -> mesh.nodes.get(node).renew(key));
             }
         }
@@ -389,7 +389,7 @@ class WatchAcrossNodesTest {
             } else {
                 walkers.get(random.nextInt(walkers.size())).move();
             }
-            mesh.nanos.addAndGet(3_000_000);
+            mesh.time.pass(Duration.ofMillis(3));
             mesh.exchange();
         }
     }

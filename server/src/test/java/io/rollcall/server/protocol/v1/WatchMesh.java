@@ -10,6 +10,7 @@ import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.LaneItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import java.time.Duration;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +30,8 @@ final class WatchMesh implements AutoCloseable {
     private static final int PART_BYTES = 20_000;
 
     final List<SteeredNode> nodes = new ArrayList<>();
-    final AtomicLong nanos = new AtomicLong();
-    final MemoryStore store = new MemoryStore("mesh", () -> SteeredNode.START.plusNanos(nanos.get()));
+    final VirtualTime time = new VirtualTime();
+    final MemoryStore store = new MemoryStore("mesh", time);
     private final List<ConcurrentLinkedQueue<OwnWrite>> written = new ArrayList<>();
     private final Set<Integer> cut = new HashSet<>();
     private Runnable eachSecond = () -> {};
@@ -45,8 +45,8 @@ final class WatchMesh implements AutoCloseable {
     }
 
     private SteeredNode made(int index) {
-        NodeId id = new NodeId("n" + index, SteeredNode.START.toEpochMilli() + nanos.get() / 1_000_000);
-        SteeredNode node = SteeredNode.sharing(id, nanos, store);
+        NodeId id = new NodeId("n" + index, time.millis());
+        SteeredNode node = SteeredNode.sharing(id, time, store);
         ConcurrentLinkedQueue<OwnWrite> queue = new ConcurrentLinkedQueue<>();
         written.set(index, queue);
         node.replica.protocol().onWrite(queue::add);
@@ -70,7 +70,7 @@ final class WatchMesh implements AutoCloseable {
     }
 
     long nowMillis() {
-        return SteeredNode.START.toEpochMilli() + nanos.get() / 1_000_000;
+        return time.millis();
     }
 
     /** Isolates a node from the others, or reconnects it. */
@@ -92,7 +92,8 @@ final class WatchMesh implements AutoCloseable {
      */
     void restart(int index) {
         nodes.get(index).close();
-        nanos.addAndGet(1_000_000);
+        store.simulate(MemoryStore.Fault.NONE);
+        time.pass(Duration.ofMillis(1));
         SteeredNode node = made(index);
         nodes.set(index, node);
         node.state.mayBeRead(false);
@@ -108,11 +109,10 @@ final class WatchMesh implements AutoCloseable {
     }
 
     void pass(Duration duration) {
-        long until = nanos.get() + duration.toNanos();
-        while (nanos.get() < until) {
-            nanos.addAndGet(200_000_000);
-            nodes.forEach(node -> node.replica.tick());
-            if (nanos.get() / 200_000_000 % 5 == 0) {
+        long until = time.nanos() + duration.toNanos();
+        while (time.nanos() < until) {
+            time.pass(Duration.ofMillis(200));
+            if (time.nanos() / 200_000_000 % 5 == 0) {
                 eachSecond.run();
                 summaries();
             }

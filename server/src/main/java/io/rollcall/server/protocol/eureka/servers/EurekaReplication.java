@@ -1,15 +1,13 @@
 package io.rollcall.server.protocol.eureka.servers;
 
-import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.client.tls.CertificatesInUse;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.eureka.EurekaPeers;
 import io.rollcall.replication.eureka.EurekaSettings;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -18,16 +16,19 @@ import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
 import io.rollcall.server.platform.discovery.PeerHosts;
+import io.rollcall.server.platform.http.NotReadyReason;
+import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.tls.TlsFiles;
+import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.EurekaReport;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.peers.PeerHttpClient;
 import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.EurekaPeerRequests;
 import io.rollcall.server.registry.history.ChangeAuthor;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,27 +38,23 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Wires replication with the configured Eureka servers. Without any, it does nothing. */
-public final class EurekaReplication implements AutoCloseable {
+public final class EurekaReplication implements Feature.Part {
     private static final Logger log = LoggerFactory.getLogger(EurekaReplication.class);
 
     private static final Duration BETWEEN_LOOKUPS = Duration.ofSeconds(10);
     private static final Duration LAST_SEND_TIMEOUT = Duration.ofSeconds(1);
 
-    private final ThreadLoop loop = new ThreadLoop("eureka-peers");
-    private final ThreadLoop lookups = new ThreadLoop("eureka-lookups");
-    private final ExecutorService io = PeerHttpClient.threads("eureka-io", 2);
-    private final ExecutorService reading = PeerHttpClient.threads("eureka-reading", 1);
+    private final NodeContext node;
+    private final List<?> routes;
+    private final Loop loop;
+    private final Loop lookups;
     private final Config config;
-    private final IntSupplier ownPort;
     private final Optional<String> credentials;
     private final Optional<TrustedFile> trusted;
     private final EurekaPeers peers;
@@ -70,24 +67,42 @@ public final class EurekaReplication implements AutoCloseable {
     private volatile Set<PeerAddress> selves = Set.of();
     private volatile boolean begun;
     private volatile boolean timedOut;
+    /** Stays true, so that a Eureka server that appears later does not stop the reads of a ready node. */
+    private volatile boolean wasSynchronized;
 
-    /** @param ownPort port on which this node listens; called only after {@link #start()} */
-    public EurekaReplication(
-            Config config, Replica replica, Function<LiveInstance, byte[]> entity, IntSupplier ownPort) {
-        this.config = config;
-        this.ownPort = ownPort;
+    /**
+     * Creates the replication, which begins with {@link #start}.
+     *
+     * @param routes the resources of the Eureka API
+     */
+    public EurekaReplication(NodeContext node, List<?> routes) {
+        Environment environment = node.environment();
+        this.node = node;
+        this.routes = routes;
+        this.config = node.config();
+        this.loop = environment.loop("eureka-peers");
+        this.lookups = environment.loop("eureka-lookups");
+        Executor io = environment.threads("eureka-io", 2);
+        Executor reading = environment.threads("eureka-reading", 1);
         this.credentials = config.get(Keys.EUREKA_PEERS_CREDENTIALS)
                 .map(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file));
         HttpClient.Builder http = PeerHttpClient.settings(io);
         this.trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
         trusted.ifPresent(file -> http.sslContext(file.context()));
+        trusted.ifPresent(file -> node.certificates().follow(Keys.EUREKA_PEERS_CERTIFICATES, file::inUse));
         InetAddress bind = bind(config);
         this.peers = new EurekaPeers(
-                replica,
-                new HttpEurekaTransport(
-                        PeerHttpClient.lazily(http), io, reading, loop, entity, credentials, ownAddress(bind)),
+                node.core().replica(),
+                environment.eurekaTransport(new HttpEurekaTransport(
+                        PeerHttpClient.lazily(http),
+                        io,
+                        reading,
+                        loop,
+                        node.reader()::entity,
+                        credentials,
+                        ownAddress(bind))),
                 loop,
-                new SplittableRandom(new SecureRandom().nextLong()),
+                new SplittableRandom(environment.random().nextLong()),
                 EurekaSettings.DEFAULT.with(config.get(Keys.EUREKA_PEERS_DELAY), config.get(Keys.LIMIT_INSTANCES)));
         this.discovery =
                 new Discovery(config.get(Keys.EUREKA_PEERS), AddressForm.EUREKA, new JdkDns(), lookups, this::named);
@@ -116,6 +131,12 @@ public final class EurekaReplication implements AutoCloseable {
         return !config.get(Keys.EUREKA_PEERS).isEmpty();
     }
 
+    @Override
+    public List<?> routes() {
+        return routes;
+    }
+
+    @Override
     public void start() {
         if (!isConfigured()) {
             return;
@@ -159,7 +180,7 @@ public final class EurekaReplication implements AutoCloseable {
         hosts.lookUp(named);
         Set<PeerAddress> others = new TreeSet<>();
         Set<PeerAddress> own = new TreeSet<>();
-        named.forEach(peer -> (hosts.isSelf(peer, ownPort.getAsInt()) ? own : others).add(peer));
+        named.forEach(peer -> (hosts.isSelf(peer, node.port()) ? own : others).add(peer));
         List<String> secrets = new ArrayList<>(credentials.stream().toList());
         others.forEach(peer -> peer.userInfo().ifPresent(secrets::add));
         trust.update(hosts.of(others), secrets);
@@ -171,22 +192,37 @@ public final class EurekaReplication implements AutoCloseable {
         begun = true;
     }
 
-    public Predicate<Caller> trust() {
-        return trust;
+    @Override
+    public boolean trusts(Caller caller) {
+        return trust.test(caller);
     }
 
-    /** The CAs that this node accepts from Eureka servers now; empty if it trusts those of Java. */
-    public CertificatesInUse authorities() {
-        return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
+    /** Whether a Eureka server's registry was read, none was needed, or {@code sync.timeout} is over. */
+    @Override
+    public boolean mayBeRead() {
+        if (!wasSynchronized
+                && (!isConfigured()
+                        || timedOut
+                        || peers.haveCompared()
+                        || (begun && selves.size() == named().size()))) {
+            wasSynchronized = true;
+        }
+        return wasSynchronized;
     }
 
-    /** Whether a Eureka server's registry was read, none is needed, or {@code sync.timeout} is over. */
-    public boolean isSynchronized() {
-        return !isConfigured() || timedOut || peers.haveCompared() || (begun && selves.size() == named().size());
+    @Override
+    public List<NotReadyReason> notReadyBecause() {
+        return mayBeRead()
+                ? List.of()
+                : List.of(new NotReadyReason(
+                        NotReadyReason.Cause.EUREKA_SERVERS,
+                        "this node has not read yet what the Eureka servers beside it know",
+                        "these servers and eureka-peers; after sync.timeout, this node goes on without them",
+                        missing()));
     }
 
     /** Returns the Eureka servers, and the entries of {@code eureka-peers} without any, each with the last failure. */
-    public Map<String, String> missing() {
+    private Map<String, String> missing() {
         Map<String, String> missing = discovery.withoutPeers();
         peers.views()
                 .forEach(peer ->
@@ -194,7 +230,17 @@ public final class EurekaReplication implements AutoCloseable {
         return missing;
     }
 
-    public EurekaReport report(EurekaPeerRequests.Totals received) {
+    @Override
+    public ClusterReport addTo(ClusterReport report) {
+        return report.with(report());
+    }
+
+    @Override
+    public void metrics(MetricPage page) {
+        new EurekaMetrics(report()).read(page);
+    }
+
+    private EurekaReport report() {
         List<EurekaPeerView> views = new ArrayList<>(peers.views());
         selves.forEach(self -> views.add(EurekaPeerView.self(self)));
         return new EurekaReport(
@@ -202,7 +248,7 @@ public final class EurekaReplication implements AutoCloseable {
                 discovery.states(),
                 config.setting(Keys.EUREKA_PEERS).source(),
                 peers.droppedChanges(),
-                received,
+                node.registry().eurekaPeers().totals(),
                 peers.knownOnlyThroughThem());
     }
 
@@ -210,7 +256,7 @@ public final class EurekaReplication implements AutoCloseable {
     @Override
     public void close() {
         discovery.stop();
-        lookups.close();
+
         if (begun) {
             CountDownLatch sent = new CountDownLatch(1);
             peers.finish(sent::countDown);
@@ -223,8 +269,5 @@ public final class EurekaReplication implements AutoCloseable {
             }
         }
         peers.stop();
-        loop.close();
-        io.shutdown();
-        reading.shutdown();
     }
 }

@@ -1,0 +1,67 @@
+package io.rollcall.server.node;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.KeyTable;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.eureka.EurekaFeature;
+import io.rollcall.server.protocol.metrics.MetricsFeature;
+import io.rollcall.server.protocol.peers.PeersFeature;
+import io.rollcall.server.protocol.v1.NativeApiFeature;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The protocols of Rollcall, and what they add to a configuration. */
+public final class Features {
+    /** One line for each protocol. They start in this order. */
+    public static final List<Feature> ALL = List.of(
+            new PeersFeature(),
+            new EurekaFeature(),
+            new NativeApiFeature(),
+            // Further protocols go here.
+            new MetricsFeature());
+
+    /** All configuration keys. */
+    public static final KeyTable KEYS = keys(ALL);
+
+    private Features() {}
+
+    public static KeyTable keys(List<Feature> features) {
+        return KeyTable.CORE.with(
+                features.stream().flatMap(feature -> feature.keys().stream()).toList());
+    }
+
+    /** Reads a configuration with all keys as {@link Config#resolve} does, and lets the features validate it. */
+    public static Config resolve(Optional<Path> file, Map<String, String> environment, Map<String, String> flags) {
+        Config config = Config.resolve(KEYS, file, environment, flags);
+        validate(ALL, config);
+        return config;
+    }
+
+    /** Returns the defaults of all keys, overridden by the given values. */
+    public static Config config(Map<String, String> values) {
+        return resolve(Optional.empty(), Map.of(), values);
+    }
+
+    public static List<Feature> on(List<Feature> features, Config config) {
+        return features.stream().filter(feature -> feature.isOn(config)).toList();
+    }
+
+    /** Returns the {@link Feature#gaps} of all features that are on. */
+    public static List<String> gaps(List<Feature> features, Config config) {
+        return on(features, config).stream()
+                .flatMap(feature -> feature.gaps(config).stream())
+                .toList();
+    }
+
+    static void validate(List<Feature> features, Config config) {
+        on(features, config).forEach(feature -> feature.validate(config));
+        List<String> gaps = gaps(features, config);
+        if (!gaps.isEmpty() && !config.get(Keys.INSECURE)) {
+            throw new InvalidConfigException(String.join("; ", gaps) + "; close this, or permit it with --insecure");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.rollcall.server.platform;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.replication.eureka.EurekaTransport;
+import io.rollcall.replication.peer.PeerTransport;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * All that a node takes from the world around it: clocks, random numbers, threads, memory, the way to its peers and the
+ * store of its persistent entries. A test replaces it to run a whole node in virtual time. One node uses it, and closes
+ * it. Thread-safe.
+ */
+public interface Environment extends AutoCloseable {
+    /**
+     * How an HTTP port treats its clients, beyond what the configuration says.
+     *
+     * @param firstByte time until a new connection must send its first byte of HTTP, after its TLS handshake
+     * @param stalledClient a client that reads nothing of its answer for this time is disconnected
+     * @param fastLane false to let the resources answer every request
+     */
+    record HttpTuning(Duration firstByte, Duration stalledClient, boolean fastLane) {
+        /**
+         * Load balancers and browsers open connections a little before they need them. Below about 25 KB/s, the
+         * operating system sends to a client in steps that are more than 15 s apart.
+         */
+        public static final HttpTuning DEFAULT = new HttpTuning(Duration.ofSeconds(10), Duration.ofSeconds(15), true);
+    }
+
+    InstantSource wall();
+
+    /** Nanoseconds of the monotonic clock that all loops use. */
+    long nanos();
+
+    /** A thread-safe generator whose numbers nobody can predict. */
+    RandomGenerator random();
+
+    /** The size to which the heap may grow. */
+    long heapBytes();
+
+    /** Creates a loop that ends with the node. Its thread starts with the first task. */
+    Loop loop(String name);
+
+    /** Creates a pool for I/O that ends with the node. Its queue has no limit. */
+    ExecutorService threads(String name, int count);
+
+    HttpTuning httpTuning();
+
+    /** Returns the transport to the other nodes, given the real one. */
+    default PeerTransport peerTransport(PeerTransport http) {
+        return http;
+    }
+
+    /** Returns the transport to Eureka servers, given the real one. */
+    default EurekaTransport eurekaTransport(EurekaTransport http) {
+        return http;
+    }
+
+    /** Opens the store of the persistent entries, given the way to open the real one. */
+    default PersistentStore store(Supplier<PersistentStore> raft) {
+        return raft.get();
+    }
+
+    /** Ends all loops and pools. */
+    @Override
+    void close();
+}

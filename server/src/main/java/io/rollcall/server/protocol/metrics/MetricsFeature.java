@@ -1,0 +1,39 @@
+package io.rollcall.server.protocol.metrics;
+
+import io.rollcall.server.platform.http.HttpPorts;
+import io.rollcall.server.platform.measurement.MetricGroup;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.registry.RegistryCore;
+import java.util.List;
+
+/** The page for Prometheus, with the metrics of the node and of all its features. */
+public final class MetricsFeature implements Feature {
+    @Override
+    public Part open(NodeContext node) {
+        return Part.of(List.of(new MetricsResource(new MetricsRegistry(groups(node)))));
+    }
+
+    /** Returns all groups, in the order of the documentation. */
+    static List<MetricGroup> groups(NodeContext node) {
+        RegistryCore core = node.core();
+        HttpPorts http = node.http();
+        return List.of(
+                new NodeMetrics(node),
+                new RegistryMetrics(node.registry(), node.reader()),
+                new RequestMetrics(http.times()),
+                new LeaseMetrics(core.replica()),
+                new ConflictMetrics(core.replica().counters()),
+                page -> new CertificateMetrics(
+                                node.report().tls(), node.environment().wall())
+                        .read(page),
+                new WatchMetrics(core.watches()),
+                new RaftMetrics(core.entries()),
+                new HealthCheckMetrics(core.entries()),
+                new LimitMetrics(
+                        core.replica().counters(), http.times(), core.watches(), http.connections(), node.access()),
+                new HeapMetrics(node.budget()),
+                node::metrics,
+                new ProcessMetrics());
+    }
+}
