@@ -3,6 +3,7 @@ package io.rollcall.server.protocol;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,13 +23,18 @@ public final class JsonResponse {
 
     /** Creates a response with status 200 and one JSON object. {@code fields} writes its fields, twice if it is large. */
     public static Response of(Writer<JsonGenerator> fields) {
-        return json(DocumentResponse.of(out -> {
+        return streamed(out -> {
             try (JsonGenerator json = JSON.createGenerator(out)) {
                 json.writeStartObject();
                 fields.write(json);
                 json.writeEndObject();
             }
-        }));
+        });
+    }
+
+    /** Creates a response with status 200 and the JSON that {@code document} writes, twice if it is large. */
+    public static Response streamed(StreamingOutput document) {
+        return json(DocumentResponse.of(document));
     }
 
     /** Creates a response with status 200 and a JSON document. */

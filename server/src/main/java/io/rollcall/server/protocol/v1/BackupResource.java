@@ -12,13 +12,14 @@ import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.ChangeResponses;
 import io.rollcall.server.protocol.DocumentResponse;
-import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.protocol.RequestBodies;
 import io.rollcall.server.protocol.v1.backup.BackupEntry;
 import io.rollcall.server.protocol.v1.backup.BackupWriter;
 import io.rollcall.server.protocol.v1.backup.EntryRestorer;
 import io.rollcall.server.protocol.v1.backup.RestoreReport;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import jakarta.ws.rs.GET;
@@ -80,13 +81,10 @@ public record BackupResource(Registry registry, InstantSource wall) {
         if (report.failure().isPresent()) {
             return ChangeResponses.failure(report.failure().get());
         }
-        return JsonResponse.of(json -> {
-            json.writeNumberField("restored", report.restored());
-            JsonResponse.writeObjects(json, "left", report.left(), left -> {
-                json.writeStringField("app", left.key().app());
-                json.writeStringField("id", left.key().id());
-                json.writeStringField("why", left.why());
-            });
-        });
+        List<RestoreDocument.Left> left = report.left().stream()
+                .map(entry ->
+                        new RestoreDocument.Left(entry.key().app(), entry.key().id(), entry.why()))
+                .toList();
+        return Documents.response(new RestoreDocument(report.restored(), left));
     }
 }

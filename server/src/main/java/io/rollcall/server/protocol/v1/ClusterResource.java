@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+
 import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.peer.ClusterView;
@@ -8,7 +9,6 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -18,14 +18,15 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.EurekaReport;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.Registry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,43 +47,37 @@ public record ClusterResource(
     public Response cluster() {
         ClusterReport report = current.get();
         ClusterView view = report.view();
-        return JsonResponse.of(json -> {
-            json.writeStringField("node", view.self().name());
-            json.writeNumberField("incarnation", view.self().incarnation());
-            json.writeBooleanField("ready", view.ready());
-            json.writeStringField("notReadyBecause", view.ready() ? null : view.notReadyBecause());
-            json.writeBooleanField("fenced", view.fenced());
-            json.writeBooleanField("alone", report.isAlone());
-            writeMesh(json, report);
-            JsonResponse.writeObjects(json, "nodes", view.nodes(), node -> writeNode(json, node, view.self()));
-            JsonResponse.writeObjects(json, "peers", view.peers(), peer -> writePeer(json, peer, report));
-            writeSources(json, report.configuredBy(), report.sources());
-            writeEureka(json, report.eureka());
-            writeAccess(json);
-            writeTls(json, report.tls().certificate());
-            writeHeap(json);
-            json.writeNumberField("roomForInstances", Math.max(0, maxInstances - registry.size()));
-            JsonResponse.writeStrings(json, "warnings", warnings(report));
-            JsonResponse.writeCounts(json, "counters", view.counters());
-        });
+        List<ClusterDocument.MissingLink> missing = report.missing().stream()
+.map(link -> new ClusterDocument.MissingLink(link.what(), link.node(), link.link(), link.why(), link.look()))
+.toList();
+        return Documents.response(new ClusterDocument(
+                view.self().name(),
+                view.self().incarnation(),
+                view.ready(),
+                view.ready() ? null : view.notReadyBecause(),
+                view.fenced(),
+                report.isAlone(),
+                new ClusterDocument.Mesh(missing.isEmpty(), report.summary(), missing),
+                view.nodes().stream().map(node -> node(node, view.self())).toList(),
+                view.peers().stream().map(peer -> peer(peer, report)).toList(),
+                configuration(report.configuredBy(), report.sources()),
+                eureka(report.eureka()),
+                access == null ? null : access(access),
+                report.tls().certificate().map(ClusterResource::tls).orElse(null),
+                heap(),
+                Math.max(0, maxInstances - registry.size()),
+                warnings(report),
+                new TreeMap<>(view.counters())));
     }
 
-    private void writeHeap(JsonGenerator json) throws IOException {
+    private ClusterDocument.Heap heap() {
         HeapUse heap = HeapUse.now();
         HeapBudget budget = registry.budget();
-        json.writeObjectFieldStart("heap");
-        json.writeNumberField("liveBytes", heap.liveBytes());
-        json.writeNumberField("maxBytes", heap.maxBytes());
-        json.writeNumberField("budgetBytes", budget.limitBytes());
-        json.writeObjectFieldStart("shares");
+        Map<String, ClusterDocument.HeapShare> shares = new LinkedHashMap<>();
         for (Share share : Share.values()) {
-            json.writeObjectFieldStart(share.label());
-            json.writeNumberField("usedBytes", budget.used(share));
-            json.writeNumberField("capacityBytes", budget.capacity(share));
-            json.writeEndObject();
+            shares.put(share.label(), new ClusterDocument.HeapShare(budget.used(share), budget.capacity(share)));
         }
-        json.writeEndObject();
-        json.writeEndObject();
+        return new ClusterDocument.Heap(heap.liveBytes(), heap.maxBytes(), budget.limitBytes(), shares);
     }
 
     private List<String> warnings(ClusterReport report) {
@@ -93,147 +88,99 @@ public record ClusterResource(
         return warnings;
     }
 
-    private void writeAccess(JsonGenerator json) throws IOException {
-        if (access == null) {
-            json.writeNullField("access");
-            return;
-        }
-        json.writeObjectFieldStart("access");
-        json.writeBooleanField("admitsAnonymous", access.admitsAnonymous());
-        JsonResponse.writeObjects(json, "unsecured", access.unsecured().list(), seen -> {
-            UnsecuredCallers.Caller caller = seen.caller();
-            json.writeStringField("address", caller.address().getHostAddress());
-            json.writeStringField("name", textOrNull(caller.name()));
-            json.writeStringField("application", textOrNull(caller.application()));
-            json.writeStringField("userAgent", textOrNull(caller.userAgent()));
-            json.writeBooleanField("plain", caller.isPlain());
-            json.writeNumberField("millisAgo", seen.ago().toMillis());
-        });
-        JsonResponse.writeCounts(json, "refused", access.audit().refusals());
-        json.writeEndObject();
+    private static ClusterDocument.Access access(AccessControl access) {
+        List<ClusterDocument.Unsecured> unsecured = access.unsecured().list().stream()
+                .map(seen -> new ClusterDocument.Unsecured(
+                        seen.caller().address().getHostAddress(),
+                        textOrNull(seen.caller().name()),
+                        textOrNull(seen.caller().application()),
+                        textOrNull(seen.caller().userAgent()),
+                        seen.caller().isPlain(),
+                        seen.ago().toMillis()))
+                .toList();
+        Map<Integer, Long> refused = new TreeMap<>();
+        access.audit().refusals().forEach((status, count) -> refused.put(status, count.sum()));
+        return new ClusterDocument.Access(access.admitsAnonymous(), unsecured, refused);
     }
 
-    private static @Nullable String textOrNull(String text) {
-        return text.isEmpty() ? null : text;
+    private static ClusterDocument.Tls tls(CertificateNames certificate) {
+        return new ClusterDocument.Tls(certificate.names(), certificate.end().toString(), certificate.issuer());
     }
 
-    private static void writeTls(JsonGenerator json, Optional<CertificateNames> certificate) throws IOException {
-        if (certificate.isEmpty()) {
-            json.writeNullField("tls");
-            return;
-        }
-        json.writeObjectFieldStart("tls");
-        JsonResponse.writeStrings(json, "names", certificate.get().names());
-        json.writeStringField("ends", certificate.get().end().toString());
-        json.writeStringField("issuer", certificate.get().issuer());
-        json.writeEndObject();
+    private static ClusterDocument.Node node(KnownNode node, NodeId self) {
+        return new ClusterDocument.Node(
+                node.id().name(),
+                node.id().incarnation(),
+                node.id().equals(self),
+                millis(node.sinceVouched()),
+                node.seq(),
+                node.behind(),
+                node.homes(),
+                node.hidden(),
+                node.preserved());
     }
 
-    private static void writeMesh(JsonGenerator json, ClusterReport report) throws IOException {
-        json.writeObjectFieldStart("mesh");
-        json.writeBooleanField("whole", report.missing().isEmpty());
-        json.writeStringField("summary", report.summary());
-        JsonResponse.writeObjects(json, "missing", report.missing(), missing -> {
-            json.writeStringField("what", missing.what());
-            json.writeStringField("node", missing.node());
-            json.writeStringField("link", missing.link());
-            json.writeStringField("why", missing.why());
-            json.writeStringField("look", missing.look());
-        });
-        json.writeEndObject();
+    private static ClusterDocument.Peer peer(ClusterView.Peer peer, ClusterReport report) {
+        Map<String, ClusterDocument.Traffic> traffic = new TreeMap<>();
+        peer.traffic()
+                .forEach((kind, sum) -> traffic.put(
+                        kind,
+                        new ClusterDocument.Traffic(
+                                sum.messages(), sum.bytesSent(), sum.bytesReceived(), sum.failures())));
+        return new ClusterDocument.Peer(
+                peer.address().address(),
+                peer.node().map(NodeId::name).orElse(null),
+                peer.link().name(),
+                textOrNull(peer.detail()),
+                report.entries(peer.address()),
+                peer.queued(),
+                new ClusterDocument.Digest(
+                        millis(peer.lastDigest()), peer.lastDigest().isEmpty() ? null : peer.digestResult()),
+                traffic);
     }
 
-    private static void writeNode(JsonGenerator json, KnownNode node, NodeId self) throws IOException {
-        json.writeStringField("name", node.id().name());
-        json.writeNumberField("incarnation", node.id().incarnation());
-        json.writeBooleanField("self", node.id().equals(self));
-        writeAge(json, "vouchedMillisAgo", node.sinceVouched());
-        json.writeNumberField("seq", node.seq());
-        json.writeNumberField("behind", node.behind());
-        json.writeNumberField("homes", node.homes());
-        json.writeNumberField("hidden", node.hidden());
-        json.writeBooleanField("preserved", node.preserved());
+    private static ClusterDocument.Eureka eureka(EurekaReport report) {
+        var received = report.received();
+        return new ClusterDocument.Eureka(
+                report.peers().stream().map(ClusterResource::eurekaPeer).toList(),
+                configuration(report.configuredBy(), report.sources()),
+                new ClusterDocument.Received(
+                        received.batches(), received.items(), received.bytes(), received.refused()),
+                report.lost(),
+                report.onlyThroughThem());
     }
 
-    private static void writePeer(JsonGenerator json, ClusterView.Peer peer, ClusterReport report) throws IOException {
-        json.writeStringField("address", peer.address().address());
-        json.writeStringField("node", peer.node().map(NodeId::name).orElse(null));
-        json.writeStringField("link", peer.link().name());
-        json.writeStringField("detail", peer.detail().isEmpty() ? null : peer.detail());
-        JsonResponse.writeStrings(json, "entries", report.entries(peer.address()));
-        json.writeNumberField("queued", peer.queued());
-        json.writeObjectFieldStart("digest");
-        writeAge(json, "millisAgo", peer.lastDigest());
-        json.writeStringField("result", peer.lastDigest().isEmpty() ? null : peer.digestResult());
-        json.writeEndObject();
-        json.writeObjectFieldStart("traffic");
-        for (Map.Entry<String, ClusterView.Traffic> kind : new TreeMap<>(peer.traffic()).entrySet()) {
-            json.writeObjectFieldStart(kind.getKey());
-            json.writeNumberField("messages", kind.getValue().messages());
-            json.writeNumberField("bytesSent", kind.getValue().bytesSent());
-            json.writeNumberField("bytesReceived", kind.getValue().bytesReceived());
-            json.writeNumberField("failures", kind.getValue().failures());
-            json.writeEndObject();
-        }
-        json.writeEndObject();
+    private static ClusterDocument.EurekaPeer eurekaPeer(EurekaPeerView peer) {
+        EurekaPeerView.Comparison met = peer.comparison();
+        return new ClusterDocument.EurekaPeer(
+                peer.address().address(),
+                peer.link().name(),
+                textOrNull(peer.detail()),
+                millis(peer.lastAcknowledged()),
+                peer.queued(),
+                new ClusterDocument.Met(
+                        millis(met.ago()), met.read(), met.learned(), met.offered(), textOrNull(met.failure())),
+                new ClusterDocument.Sent(
+                        peer.batches(),
+                        peer.bytesSent(),
+                        peer.bytesReceived(),
+                        new TreeMap<>(peer.items()),
+                        new TreeMap<>(peer.itemFailures()),
+                        new TreeMap<>(peer.refusals()),
+                        new TreeMap<>(peer.counters())));
     }
 
-    private static void writeEureka(JsonGenerator json, EurekaReport report) throws IOException {
-        json.writeObjectFieldStart("eureka");
-        JsonResponse.writeObjects(json, "peers", report.peers(), peer -> writeEurekaPeer(json, peer));
-        writeSources(json, report.configuredBy(), report.sources());
-        json.writeObjectFieldStart("received");
-        json.writeNumberField("batches", report.received().batches());
-        json.writeNumberField("items", report.received().items());
-        json.writeNumberField("bytes", report.received().bytes());
-        json.writeNumberField("refusedCallers", report.received().refused());
-        json.writeEndObject();
-        json.writeNumberField("lost", report.lost());
-        json.writeNumberField("onlyThroughEureka", report.onlyThroughThem());
-        json.writeEndObject();
+    private static ClusterDocument.Configuration configuration(String setBy, List<SourceState> sources) {
+        List<ClusterDocument.Source> entries = sources.stream()
+                .map(source -> new ClusterDocument.Source(
+                        source.entry(),
+                        source.peers().stream().map(PeerAddress::address).toList(),
+                        source.failure().orElse(null)))
+                .toList();
+        return new ClusterDocument.Configuration(setBy, entries);
     }
 
-    private static void writeEurekaPeer(JsonGenerator json, EurekaPeerView peer) throws IOException {
-        json.writeStringField("address", peer.address().address());
-        json.writeStringField("link", peer.link().name());
-        json.writeStringField("detail", peer.detail().isEmpty() ? null : peer.detail());
-        writeAge(json, "acknowledgedMillisAgo", peer.lastAcknowledged());
-        json.writeNumberField("queued", peer.queued());
-        json.writeObjectFieldStart("met");
-        writeAge(json, "millisAgo", peer.comparison().ago());
-        json.writeNumberField("read", peer.comparison().read());
-        json.writeNumberField("learned", peer.comparison().learned());
-        json.writeNumberField("offered", peer.comparison().offered());
-        json.writeStringField(
-                "failure",
-                peer.comparison().failure().isEmpty() ? null : peer.comparison().failure());
-        json.writeEndObject();
-        json.writeObjectFieldStart("sent");
-        json.writeNumberField("batches", peer.batches());
-        json.writeNumberField("bytesSent", peer.bytesSent());
-        json.writeNumberField("bytesReceived", peer.bytesReceived());
-        JsonResponse.writeCounts(json, "items", peer.items());
-        JsonResponse.writeCounts(json, "refusedItems", peer.itemFailures());
-        JsonResponse.writeCounts(json, "refusedBatches", peer.refusals());
-        JsonResponse.writeCounts(json, "counters", peer.counters());
-        json.writeEndObject();
-    }
-
-    private static void writeSources(JsonGenerator json, String setBy, List<SourceState> sources) throws IOException {
-        json.writeObjectFieldStart("configuration");
-        json.writeStringField("setBy", setBy);
-        JsonResponse.writeObjects(json, "entries", sources, source -> {
-            json.writeStringField("entry", source.entry());
-            JsonResponse.writeStrings(
-                    json,
-                    "peers",
-                    source.peers().stream().map(PeerAddress::address).toList());
-            json.writeStringField("failure", source.failure().orElse(null));
-        });
-        json.writeEndObject();
-    }
-
-    private static void writeAge(JsonGenerator json, String name, Optional<Duration> age) throws IOException {
-        JsonResponse.writeNumber(json, name, age.map(Duration::toMillis).orElse(null));
+    private static @Nullable Long millis(Optional<Duration> age) {
+        return age.map(Duration::toMillis).orElse(null);
     }
 }

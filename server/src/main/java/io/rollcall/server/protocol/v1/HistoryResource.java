@@ -1,12 +1,15 @@
 package io.rollcall.server.protocol.v1;
 
+import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.registry.history.InstanceEvent;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
@@ -38,24 +41,24 @@ public record HistoryResource(InstanceHistory history, String node) {
     Response response(List<EventOf> events, Request request) {
         Identity sender = Admission.identity(request.getRequest());
         boolean showsAuthors = sender == null || sender.has(Role.OPERATE);
-        return JsonResponse.of(json -> {
-            json.writeStringField("node", node);
-            json.writeStringField(
-                    "since", Instant.ofEpochMilli(history.startedAt()).toString());
-            json.writeBooleanField("showsAuthors", showsAuthors);
-            JsonResponse.writeObjects(json, "events", events, each -> {
-                InstanceEvent event = each.event();
-                json.writeStringField("id", each.key().id());
-                json.writeStringField(
-                        "at", Instant.ofEpochMilli(event.atMillis()).toString());
-                json.writeStringField("event", event.type().name());
-                json.writeStringField("says", event.says());
-                json.writeStringField("by", showsAuthors && !event.by().isEmpty() ? event.by() : null);
-                json.writeStringField("node", event.node(node));
-                json.writeStringField(
-                        "write", event.write() == null ? null : event.write().toString());
-                json.writeNumberField("times", event.times());
-            });
-        });
+        return Documents.response(new HistoryDocument(
+                node,
+                Instant.ofEpochMilli(history.startedAt()).toString(),
+                showsAuthors,
+                events.stream()
+                        .map(each -> event(each.key(), each.event(), showsAuthors))
+                        .toList()));
+    }
+
+    private HistoryDocument.Event event(InstanceKey key, InstanceEvent event, boolean showsAuthor) {
+        return new HistoryDocument.Event(
+                key.id(),
+                Instant.ofEpochMilli(event.atMillis()).toString(),
+                event.type().name(),
+                event.says(),
+                showsAuthor ? textOrNull(event.by()) : null,
+                event.node(node),
+                event.write() == null ? null : event.write().toString(),
+                event.times());
     }
 }

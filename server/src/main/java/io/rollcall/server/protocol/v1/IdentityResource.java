@@ -5,7 +5,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -13,19 +13,23 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
 import org.glassfish.grizzly.http.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a caller who it is for this node, and what it may do, so that the web page offers only that. */
 @Path(NativeApi.BASE + "/identity")
 public record IdentityResource() {
+
+    /** @param name null on a node without access file */
+    record IdentityDocument(@Nullable String name, String role, List<String> patterns) {}
+
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response identity(@Context Request request) {
         Identity sender = Admission.identity(request.getRequest());
-        return JsonResponse.of(json -> {
-            json.writeStringField("name", sender == null ? null : sender.name());
-            Role role = sender == null ? Role.ADMIN : sender.role();
-            json.writeStringField("role", role.name().toLowerCase(Locale.ROOT));
-            JsonResponse.writeStrings(json, "patterns", sender == null ? List.of() : sender.patterns());
-        });
+        Role role = sender == null ? Role.ADMIN : sender.role();
+        return Documents.response(new IdentityDocument(
+                sender == null ? null : sender.name(),
+                role.name().toLowerCase(Locale.ROOT),
+                sender == null ? List.of() : sender.patterns()));
     }
 }

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -9,17 +8,16 @@ import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
-import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes instances as JSON. Create one for each report: it copies the list of held instances. */
+/** Describes instances with their leases. Create one for each report: it copies the list of held instances. */
 public final class InstanceReport {
     private final Registry registry;
     private final Set<InstanceKey> held;
@@ -31,39 +29,50 @@ public final class InstanceReport {
         protection.silentHomes().forEach(silent -> held.addAll(silent.held()));
     }
 
-    /** Writes the fields of one instance into an object that the caller starts and ends. */
-    public void write(JsonGenerator json, LiveInstance shown) throws IOException {
+    /** Describes each instance when it is read, so that a large application is never in memory as a whole. */
+    List<ListedInstance> of(List<LiveInstance> instances) {
+        return new AbstractList<>() {
+            @Override
+            public ListedInstance get(int index) {
+                return of(instances.get(index));
+            }
+
+            @Override
+            public int size() {
+                return instances.size();
+            }
+        };
+    }
+
+    public ListedInstance of(LiveInstance shown) {
         Instance instance = shown.encoded().instance();
         Lease lease = shown.lease();
-        json.writeStringField("id", shown.key().id());
-        json.writeStringField("status", shown.status().name());
-        boolean overridden = shown.overriddenStatus() != InstanceStatus.UNKNOWN;
-        json.writeStringField(
-                "overriddenStatus", overridden ? shown.overriddenStatus().name() : null);
-        json.writeStringField("hostName", instance.hostName());
-        json.writeStringField("ipAddr", instance.ipAddr());
-        JsonResponse.writeNumber(json, "port", number(instance.port()));
-        JsonResponse.writeNumber(json, "securePort", number(instance.securePort()));
-        json.writeStringField("mode", lease.isPermanent() ? "persistent" : "ephemeral");
-        json.writeStringField(
-                "registeredAt", Instant.ofEpochMilli(lease.registeredAtMillis()).toString());
-        // A persistent entry is not renewed and does not expire.
         var leases = registry.replica().leases();
-        Duration renewed = lease.isPermanent() ? null : leases.sinceRenewal(lease);
-        Duration left = lease.isPermanent() ? null : leases.remaining(lease);
-        JsonResponse.writeNumber(json, "renewedSecondsAgo", renewed == null ? null : renewed.toSeconds());
-        JsonResponse.writeNumber(json, "leaseSecondsLeft", left == null ? null : left.toSeconds());
-        json.writeStringField(
-                "vouchedBy", leases.otherHome(lease).map(NodeId::name).orElse(null));
-        InstanceStatus health = lease.isPermanent() ? registry.health(shown.key()) : null;
-        json.writeStringField("health", health == null ? null : health.name());
-        json.writeBooleanField("held", held.contains(shown.key()));
-        json.writeBooleanField("onlyThroughEureka", leases.isRenewedOnlyByEurekaPeers(lease));
-        json.writeObjectFieldStart("metadata");
-        for (Map.Entry<String, String> pair : instance.metadata().entrySet()) {
-            json.writeStringField(pair.getKey(), pair.getValue());
-        }
-        json.writeEndObject();
+        boolean persistent = lease.isPermanent();
+        InstanceStatus health = persistent ? registry.health(shown.key()) : null;
+        return new ListedInstance(
+                shown.key().id(),
+                shown.status().name(),
+                override(shown),
+                instance.hostName(),
+                instance.ipAddr(),
+                number(instance.port()),
+                number(instance.securePort()),
+                persistent ? "persistent" : "ephemeral",
+                Instant.ofEpochMilli(lease.registeredAtMillis()).toString(),
+                persistent ? null : leases.sinceRenewal(lease).toSeconds(),
+                persistent ? null : leases.remaining(lease).toSeconds(),
+                leases.otherHome(lease).map(NodeId::name).orElse(null),
+                health == null ? null : health.name(),
+                held.contains(shown.key()),
+                leases.isRenewedOnlyByEurekaPeers(lease),
+                instance.metadata());
+    }
+
+    static @Nullable String override(LiveInstance shown) {
+        return shown.overriddenStatus() == InstanceStatus.UNKNOWN
+                ? null
+                : shown.overriddenStatus().name();
     }
 
     private static @Nullable Integer number(Port port) {

@@ -52,7 +52,7 @@ public final class NativeInstanceResource {
 
     private final Registry registry;
     private final InstanceChanges changes;
-    private final InstanceDocument document;
+    private final InstanceResponses document;
     private final InstantSource wall;
     private final DeliveryTracker drains;
 
@@ -60,7 +60,7 @@ public final class NativeInstanceResource {
         this.drains = drains;
         this.registry = registry;
         this.changes = new InstanceChanges(registry);
-        this.document = new InstanceDocument(registry, reader);
+        this.document = new InstanceResponses(registry, reader);
         this.wall = wall;
     }
 

@@ -7,6 +7,8 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.GET;
@@ -33,10 +35,6 @@ public record OverviewResource(Registry registry, RegistryReader reader) {
         if (instances == null) {
             throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
         }
-        InstanceReport report = new InstanceReport(registry);
-        return JsonResponse.of(json -> {
-            json.writeStringField("name", name);
-            JsonResponse.writeObjects(json, "instances", instances, shown -> report.write(json, shown));
-        });
+        return Documents.response(new ApplicationDocument(name, new InstanceReport(registry).of(instances)));
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+
 import io.rollcall.raft.GroupView.MemberView;
 import io.rollcall.raft.Member;
 import io.rollcall.raft.MembershipResult;
@@ -13,7 +14,8 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.ChangeResponses;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -22,7 +24,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -30,69 +31,59 @@ import org.jspecify.annotations.Nullable;
 /** State and members of the Raft group for persistent entries. Members change only through these routes. */
 @Path(NativeApi.BASE + "/raft")
 public record RaftResource(PersistentEntries entries) {
+
+    record SnapshotTaken(long seq) {}
+
+    record MemberNames(List<String> members) {}
+
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response status() {
         PersistentStore store = entries.store();
-        return JsonResponse.of(json -> {
-            if (store == null) {
-                json.writeStringField("state", "NONE");
-                json.writeStringField("why", entries.missingBecause());
-            } else {
-                write(json, store.status());
-            }
-        });
+        return Documents.response(
+                store == null ? new RaftDocument.NoGroup("NONE", entries.missingBecause()) : document(store.status()));
     }
 
-    private static void write(JsonGenerator json, StoreStatus status) throws IOException {
-        json.writeStringField("state", status.state().name());
-        json.writeStringField("why", status.why().isEmpty() ? null : status.why());
-        json.writeStringField("self", status.self());
-        json.writeStringField("role", status.role().name());
-        json.writeStringField("leader", status.leader());
-        json.writeNumberField("term", status.term());
-        JsonResponse.writeObjects(json, "members", status.members(), member -> {
-            json.writeStringField("name", member.id());
-            json.writeStringField("address", member.address().isEmpty() ? null : member.address());
-            write(json, status.group().member(member.id()));
-        });
-        json.writeStringField("group", status.group().identity().orElse(null));
-        json.writeBooleanField("diverged", status.group().diverged());
-        json.writeNumberField("lag", status.group().lag());
-        String stale = status.group().staleBecause();
-        json.writeStringField("staleBecause", stale.isEmpty() ? null : stale);
-        json.writeNumberField("entries", status.entries());
-        json.writeNumberField("seq", status.seq());
-        json.writeNumberField("appliedIndex", status.appliedIndex());
-        json.writeNumberField("snapshotIndex", status.snapshotIndex());
-        json.writeObjectFieldStart("disk");
-        json.writeNumberField("usableBytes", status.disk().usableBytes());
-        json.writeNumberField("leastBytes", status.disk().leastBytes());
-        json.writeBooleanField("nearlyFull", status.disk().isNearlyFull());
-        json.writeEndObject();
+    private static RaftDocument document(StoreStatus status) {
+        StoreStatus.Disk disk = status.disk();
         StoreStatus.Counts counts = status.counts();
-        json.writeObjectFieldStart("counts");
-        json.writeNumberField("proposed", counts.proposed());
-        json.writeNumberField("batches", counts.batches());
-        json.writeNumberField("barriers", counts.barriers());
-        json.writeNumberField("unanswered", counts.unanswered());
-        json.writeNumberField("overflowed", counts.overflowed());
-        json.writeNumberField("snapshots", counts.snapshots());
-        json.writeNumberField("leaderChanges", counts.leaderChanges());
-        json.writeEndObject();
+        return new RaftDocument(
+                status.state().name(),
+                textOrNull(status.why()),
+                status.self(),
+                status.role().name(),
+                status.leader(),
+                status.term(),
+                status.members().stream()
+                        .map(member -> document(member, status.group().member(member.id())))
+                        .toList(),
+                status.group().identity().orElse(null),
+                status.group().diverged(),
+                status.group().lag(),
+                textOrNull(status.group().staleBecause()),
+                status.entries(),
+                status.seq(),
+                status.appliedIndex(),
+                status.snapshotIndex(),
+                new RaftDocument.Disk(disk.usableBytes(), disk.leastBytes(), disk.isNearlyFull()),
+                new RaftDocument.Counts(
+                        counts.proposed(),
+                        counts.batches(),
+                        counts.barriers(),
+                        counts.unanswered(),
+                        counts.overflowed(),
+                        counts.snapshots(),
+                        counts.leaderChanges()));
     }
 
-    private static void write(JsonGenerator json, MemberView member) throws IOException {
-        json.writeStringField(
-                "role",
-                member.role() == StoreStatus.Role.NONE ? null : member.role().name());
-        json.writeBooleanField("reachable", member.reachable());
-        json.writeStringField("comparison", member.entries().name());
-        if (member.lag().isPresent()) {
-            json.writeNumberField("lag", member.lag().getAsLong());
-        } else {
-            json.writeNullField("lag");
-        }
+    private static RaftDocument.Member document(StoreStatus.MemberAt member, MemberView view) {
+        return new RaftDocument.Member(
+                member.id(),
+                textOrNull(member.address()),
+                view.role() == StoreStatus.Role.NONE ? null : view.role().name(),
+                view.reachable(),
+                view.entries().name(),
+                view.lag().isPresent() ? view.lag().getAsLong() : null);
     }
 
     /** Adds a member, and answers after it has caught up. */
@@ -125,7 +116,7 @@ public record RaftResource(PersistentEntries entries) {
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> snapshot() {
         CompletionStage<Response> taken =
-                store().snapshot().thenApply(seq -> JsonResponse.of(json -> json.writeNumberField("seq", seq)));
+                store().snapshot().thenApply(seq -> Documents.response(new SnapshotTaken(seq)));
         return taken.exceptionally(failed ->
                 ChangeResponses.refused(String.valueOf(failed.getMessage())).response());
     }
@@ -152,7 +143,7 @@ public record RaftResource(PersistentEntries entries) {
                 return new Problem(409, "The members stay as they are", refused.why()).response();
             }
             List<String> members = ((MembershipResult.Done) changed).members();
-            return JsonResponse.of(json -> JsonResponse.writeStrings(json, "members", members));
+            return Documents.response(new MemberNames(members));
         });
     }
 }

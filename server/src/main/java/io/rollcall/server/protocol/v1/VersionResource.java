@@ -4,7 +4,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
@@ -12,13 +12,13 @@ import jakarta.ws.rs.core.Response;
 /** The name of this node, and its versions of Rollcall and Java. */
 @Path(NativeApi.BASE + "/version")
 public record VersionResource(String node) {
+
+    record VersionDocument(String version, String java, String node) {}
+
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response version() {
-        return JsonResponse.of(json -> {
-            json.writeStringField("version", Release.VERSION);
-            json.writeStringField("java", Runtime.version().toString());
-            json.writeStringField("node", node);
-        });
+        return Documents.response(
+                new VersionDocument(Release.VERSION, Runtime.version().toString(), node));
     }
 }

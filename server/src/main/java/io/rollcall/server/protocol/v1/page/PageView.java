@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Links;
@@ -8,6 +9,8 @@ import io.rollcall.replication.LiveInstance;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.v1.InstanceReport;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.InstanceSearch;
 import io.rollcall.server.registry.view.RegistryReader;
@@ -34,6 +37,8 @@ record PageView(Registry registry, RegistryReader reader) {
     static final int MOST_FOUND = 100;
 
     static final int MOST_OF_ONE_APPLICATION = 200;
+
+    record Row(@JsonUnwrapped ListedInstance instance, @Nullable String homePageUrl, @Nullable String statusPageUrl) {}
 
     /**
      * Writes all applications, or {@code only} one.
@@ -96,12 +101,12 @@ record PageView(Registry registry, RegistryReader reader) {
     private static int writeRows(JsonGenerator json, InstanceSearch.Match match, InstanceReport report, int most)
             throws IOException {
         List<LiveInstance> rows = match.first(most).toList();
-        JsonResponse.writeObjects(json, "instances", rows, shown -> {
+        json.writeArrayFieldStart("instances");
+        for (LiveInstance shown : rows) {
             Links links = shown.encoded().instance().links();
-            report.write(json, shown);
-            json.writeStringField("homePageUrl", links.homePageUrl());
-            json.writeStringField("statusPageUrl", links.statusPageUrl());
-        });
+            Documents.write(json, new Row(report.of(shown), links.homePageUrl(), links.statusPageUrl()));
+        }
+        json.writeEndArray();
         return rows.size();
     }
 }

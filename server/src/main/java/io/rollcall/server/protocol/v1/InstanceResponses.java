@@ -1,0 +1,75 @@
+package io.rollcall.server.protocol.v1;
+
+import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.health.CheckState;
+import io.rollcall.server.registry.view.RegistryReader;
+import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the responses that show one instance, with the state of its health check. */
+record InstanceResponses(Registry registry, RegistryReader reader) {
+    /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
+    Response response(InstanceKey key, Optional<Mode> wanted, @Nullable String ifNoneMatch) {
+        PersistentEntry entry = registry.entries().entry(key);
+        LiveInstance held = registry.get(key);
+        Mode mode = entry != null ? Mode.PERSISTENT : Mode.EPHEMERAL;
+        if (held == null || (wanted.isPresent() && wanted.get() != mode)) {
+            String what = wanted.map(one -> one == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ")
+                    .orElse("instance ");
+            return new Problem(404, "No such instance", "there is no " + what + key).response();
+        }
+        if (entry == null) {
+            return show(held, null);
+        }
+        Response answer = Precondition.names(ifNoneMatch, entry.version())
+                ? Response.notModified().build()
+                : show(held, entry);
+        return Response.fromResponse(answer)
+                .header("ETag", Precondition.tag(entry.version()))
+                .build();
+    }
+
+    private Response show(LiveInstance held, @Nullable PersistentEntry entry) {
+        InstanceStatus health = registry.health(held.key());
+        return Documents.response(new InstanceDocument(
+                entry == null ? "ephemeral" : "persistent",
+                entry == null ? null : entry.version(),
+                held.status().name(),
+                InstanceReport.override(held),
+                held.encoded().status().name(),
+                health == null ? null : health.name(),
+                registry.entries()
+                        .check(held.key())
+                        .map(InstanceResponses::check)
+                        .orElse(null),
+                new POJONode(new RawValue(new String(reader.entity(held), StandardCharsets.UTF_8)))));
+    }
+
+    private static InstanceDocument.HealthCheck check(CheckState check) {
+        CheckState.Findings findings = check.findings();
+        return new InstanceDocument.HealthCheck(
+                check.standing().name(),
+                textOrNull(check.check()),
+                check.target(),
+                check.node(),
+                check.says(),
+                findings == null ? null : findings.goods(),
+                findings == null ? null : findings.bads(),
+                findings == null ? null : findings.verdictFor().toMillis(),
+                findings == null ? null : findings.delay().toMillis());
+    }
+}

@@ -1,0 +1,115 @@
+package io.rollcall.server.protocol.v1.document;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET cluster}: the cluster as one node sees it. {@code openapi.json} describes each field.
+ *
+ * @param access null on a node without access file
+ * @param tls null on a node without certificate
+ */
+public record ClusterDocument(
+        @JsonProperty(required = true) String node,
+        long incarnation,
+        boolean ready,
+        @Nullable String notReadyBecause,
+        boolean fenced,
+        boolean alone,
+        Mesh mesh,
+        List<Node> nodes,
+        List<Peer> peers,
+        Configuration configuration,
+        @Nullable Eureka eureka,
+        @Nullable Access access,
+        @Nullable Tls tls,
+        @Nullable Heap heap,
+        @Nullable Integer roomForInstances,
+        List<String> warnings,
+        Map<String, Long> counters) {
+
+    public record Mesh(boolean whole, String summary, List<MissingLink> missing) {}
+
+    /** Why a peer, or a configuration entry without peers, is missing, and which setting to check. */
+    public record MissingLink(String what, @Nullable String node, @Nullable String link, String why, String look) {}
+
+    public record Node(
+            String name,
+            long incarnation,
+            boolean self,
+            @Nullable Long vouchedMillisAgo,
+            long seq,
+            long behind,
+            int homes,
+            int hidden,
+            boolean preserved) {}
+
+    public record Peer(
+            String address,
+            @Nullable String node,
+            String link,
+            @Nullable String detail,
+            List<String> entries,
+            int queued,
+            Digest digest,
+            Map<String, Traffic> traffic) {}
+
+    public record Digest(@Nullable Long millisAgo, @Nullable String result) {}
+
+    public record Traffic(long messages, long bytesSent, long bytesReceived, long failures) {}
+
+    /** The setting {@code peers} or {@code eureka-peers}. */
+    public record Configuration(String setBy, List<Source> entries) {}
+
+    public record Source(String entry, List<String> peers, @Nullable String failure) {}
+
+    public record Eureka(
+            List<EurekaPeer> peers,
+            Configuration configuration,
+            Received received,
+            long lost,
+            long onlyThroughEureka) {}
+
+    public record EurekaPeer(
+            String address,
+            String link,
+            @Nullable String detail,
+            @Nullable Long acknowledgedMillisAgo,
+            int queued,
+            Met met,
+            Sent sent) {}
+
+    /** The last comparison with a Eureka server. */
+    public record Met(@Nullable Long millisAgo, int read, int learned, int offered, @Nullable String failure) {}
+
+    public record Sent(
+            long batches,
+            long bytesSent,
+            long bytesReceived,
+            Map<String, Long> items,
+            Map<String, Long> refusedItems,
+            Map<Integer, Long> refusedBatches,
+            Map<String, Long> counters) {}
+
+    public record Received(long batches, long items, long bytes, long refusedCallers) {}
+
+    /** @param refused number of refused requests by status */
+    public record Access(boolean admitsAnonymous, List<Unsecured> unsecured, Map<Integer, Long> refused) {}
+
+    /** A caller without a name or without TLS. */
+    public record Unsecured(
+            String address,
+            @Nullable String name,
+            @Nullable String application,
+            @Nullable String userAgent,
+            boolean plain,
+            long millisAgo) {}
+
+    public record Tls(List<String> names, String ends, String issuer) {}
+
+    public record Heap(long liveBytes, long maxBytes, long budgetBytes, Map<String, HeapShare> shares) {}
+
+    public record HeapShare(long usedBytes, long capacityBytes) {}
+}

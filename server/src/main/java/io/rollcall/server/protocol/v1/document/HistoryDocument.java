@@ -1,0 +1,32 @@
+package io.rollcall.server.protocol.v1.document;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that a node remembers of an instance or an application.
+ *
+ * @param since when the node started
+ */
+public record HistoryDocument(
+        String node, @JsonProperty(required = true) String since, boolean showsAuthors, List<Event> events) {
+
+    /**
+     * One event.
+     *
+     * @param id of the instance; null at nodes of earlier releases
+     * @param says what happened, as the end of a sentence about the instance
+     * @param by who caused it; null if the registry did, or if the caller may not see it
+     * @param write the same at all nodes that learned of this write
+     */
+    public record Event(
+            @Nullable String id,
+            String at,
+            String event,
+            String says,
+            @Nullable String by,
+            String node,
+            @Nullable String write,
+            int times) {}
+}

@@ -1,0 +1,38 @@
+package io.rollcall.server.protocol.v1.document;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET instances/APP/ID}.
+ *
+ * @param version null for an ephemeral instance
+ * @param stated the status that the instance itself registered
+ * @param instance in Eureka's format
+ */
+public record InstanceDocument(
+        @JsonProperty(required = true) String mode,
+        @Nullable Long version,
+        String status,
+        @Nullable String overriddenStatus,
+        String stated,
+        @Nullable String health,
+        @Nullable HealthCheck check,
+        JsonNode instance) {
+
+    /** The numbers are missing unless this node runs the check. */
+    public record HealthCheck(
+            String standing,
+            @Nullable String what,
+            @Nullable String target,
+            @Nullable String node,
+            @Nullable String says,
+            @JsonInclude(NON_NULL) @Nullable Integer goods,
+            @JsonInclude(NON_NULL) @Nullable Integer bads,
+            @JsonInclude(NON_NULL) @Nullable Long verdictMillis,
+            @JsonInclude(NON_NULL) @Nullable Long delayMillis) {}
+}

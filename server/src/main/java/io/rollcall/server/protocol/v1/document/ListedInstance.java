@@ -1,0 +1,46 @@
+package io.rollcall.server.protocol.v1.document;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance with its lease, in the list of its application.
+ *
+ * @param registeredAt null at nodes of the first release
+ * @param renewedSecondsAgo null for a persistent entry, like {@code leaseSecondsLeft}
+ * @param vouchedBy the other node that keeps the lease
+ * @param held whether self-preservation keeps the instance beyond its lease
+ */
+public record ListedInstance(
+        String id,
+        String status,
+        @Nullable String overriddenStatus,
+        String hostName,
+        String ipAddr,
+        @Nullable Integer port,
+        @Nullable Integer securePort,
+        String mode,
+        @Nullable String registeredAt,
+        @Nullable Long renewedSecondsAgo,
+        @Nullable Long leaseSecondsLeft,
+        @Nullable String vouchedBy,
+        @Nullable String health,
+        boolean held,
+        boolean onlyThroughEureka,
+        Map<String, String> metadata) {
+
+    public boolean isPersistent() {
+        return mode.equals("persistent");
+    }
+
+    /** With {@link #vouchedBy}, the time since that node last listed the instance. */
+    public Duration sinceRenewal() {
+        return Duration.ofSeconds(Objects.requireNonNullElse(renewedSecondsAgo, 0L));
+    }
+
+    public Duration leaseLeft() {
+        return Duration.ofSeconds(Objects.requireNonNullElse(leaseSecondsLeft, 0L));
+    }
+}

@@ -1,0 +1,53 @@
+package io.rollcall.server.protocol.v1.document;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The answer to {@code GET raft}. A node outside any group answers {@link NoGroup}, which has only the first two fields. */
+public record RaftDocument(
+        @JsonProperty(required = true) String state,
+        @Nullable String why,
+        @Nullable String self,
+        @Nullable String role,
+        @Nullable String leader,
+        long term,
+        List<Member> members,
+        @Nullable String group,
+        boolean diverged,
+        long lag,
+        @Nullable String staleBecause,
+        int entries,
+        long seq,
+        long appliedIndex,
+        long snapshotIndex,
+        @Nullable Disk disk,
+        @Nullable Counts counts) {
+
+    public record NoGroup(String state, String why) {}
+
+    /** @param comparison whether the member has the same entries as this node */
+    public record Member(
+            String name,
+            @Nullable String address,
+            @Nullable String role,
+            @Nullable Boolean reachable,
+            @Nullable String comparison,
+            @Nullable Long lag) {
+
+        public boolean isDifferent() {
+            return "DIFFERENT".equals(comparison);
+        }
+    }
+
+    public record Disk(long usableBytes, long leastBytes, boolean nearlyFull) {}
+
+    public record Counts(
+            long proposed,
+            long batches,
+            long barriers,
+            long unanswered,
+            long overflowed,
+            long snapshots,
+            long leaderChanges) {}
+}
