@@ -3,10 +3,9 @@ package io.rollcall.server.cli;
 import io.rollcall.server.cli.cluster.ClusterCommand;
 import io.rollcall.server.cli.cluster.RaftCommand;
 import io.rollcall.server.cli.cluster.SnapshotCommand;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.demo.DemoCommand;
 import io.rollcall.server.cli.demo.DemoNodeCommand;
 import io.rollcall.server.cli.doctor.DoctorCommand;
@@ -21,23 +20,22 @@ import io.rollcall.server.cli.instances.WatchCommand;
 import io.rollcall.server.cli.migration.DiffCommand;
 import io.rollcall.server.cli.migration.ImportCommand;
 import io.rollcall.server.cli.serve.ConfigCommand;
-import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.ServeCommand;
+import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.cli.setup.AccessCommand;
 import io.rollcall.server.cli.setup.InitCommand;
 import io.rollcall.server.cli.why.WhyCommand;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.NearNames;
+import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.config.UnknownKeys;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -81,100 +79,120 @@ public final class Commands {
               completion               completes commands in bash, zsh and fish
               version                  prints the version""";
 
-    private final Command serve;
-    private final Map<String, Command> commands = new LinkedHashMap<>();
-    private final CommandLine rollcall;
+    private Commands() {}
 
-    public Commands(Map<String, String> environment) {
-        this(environment, false);
+    private static List<Class<?>> all() {
+        return List.of(
+                ServeCommand.class,
+                DemoCommand.class,
+                DemoNodeCommand.class,
+                InitCommand.class,
+                AccessCommand.class,
+                ConfigCommand.class,
+                DoctorCommand.class,
+                ClusterCommand.class,
+                StatusCommand.class,
+                ListCommand.class,
+                GetCommand.class,
+                WhyCommand.class,
+                WatchCommand.class,
+                RegisterCommand.class,
+                OverrideCommand.class,
+                DrainCommand.class,
+                CancelCommand.class,
+                ImportCommand.class,
+                DiffCommand.class,
+                RaftCommand.class,
+                SnapshotCommand.class,
+                CompletionCommand.class,
+                VersionCommand.class,
+                HelpCommand.class);
     }
 
-    /** The commands that these arguments may need. Describing all would delay the start of a node. */
-    public static Commands neededFor(Map<String, String> environment, String... arguments) {
-        return new Commands(environment, arguments.length == 0 || arguments[0].equals("serve"));
+    /** Returns the commands that these arguments name. Describing all would delay the start of a node. */
+    private static List<Class<?>> namedIn(List<String> arguments) {
+        if (arguments.isEmpty() || arguments.equals(List.of("--version"))) {
+            return List.of();
+        }
+        if (arguments.get(0).equals("serve")) {
+            return List.of(ServeCommand.class);
+        }
+        return all().stream()
+                .filter(type -> names(type).anyMatch(arguments::contains))
+                .toList();
     }
 
-    private Commands(Map<String, String> environment, boolean isServe) {
-        CommandSpec spec = GivenSettings.command("rollcall", "", Set.of());
-        spec.usageMessage()
+    private static Stream<String> names(Class<?> type) {
+        CommandLine.Command command = type.getAnnotation(CommandLine.Command.class);
+        return Stream.concat(Stream.of(command.name()), Stream.of(command.aliases()));
+    }
+
+    /** Describes all commands, as their help shows them. */
+    public static CommandLine describe() {
+        return describe(all(), false);
+    }
+
+    /** Describes all commands with all settings, because picocli completes no hidden option. */
+    static CommandLine describeForCompletion() {
+        return describe(all(), true);
+    }
+
+    private static CommandLine describe(List<Class<?>> commands, boolean showsAllSettings) {
+        CommandLine rollcall = new CommandLine(new ServeCommand()).setCommandName("rollcall");
+        rollcall.getCommandSpec()
+                .usageMessage()
                 .sectionKeys(List.of(UsageMessageSpec.SECTION_KEY_HEADER))
                 .header(OVERVIEW.split("\n", -1));
-        serve = new ServeCommand(environment);
-        for (Command command : isServe ? List.of(serve) : all(environment)) {
-            CommandSpec each = command.spec();
-            describeExitCodes(each);
-            commands.put(each.name(), command);
-            spec.addSubcommand(each.name(), each);
+        commands.forEach(rollcall::addSubcommand);
+        addCommonParts(rollcall, showsAllSettings);
+        return rollcall.setExpandAtFiles(false);
+    }
+
+    private static void addCommonParts(CommandLine command, boolean showsAllSettings) {
+        CommandSpec spec = command.getCommandSpec();
+        if (spec.userObject() instanceof SettingsCommand withSettings) {
+            withSettings.addSettings(showsAllSettings);
         }
-        rollcall = new CommandLine(spec)
-                .setExpandAtFiles(false)
-                .setDefaultValueProvider(Options.defaultsFrom(environment));
-    }
-
-    private List<Command> all(Map<String, String> environment) {
-        return List.of(
-                serve,
-                new DemoCommand(environment),
-                new DemoNodeCommand(environment),
-                new InitCommand(environment),
-                new AccessCommand(),
-                new ConfigCommand(environment),
-                new DoctorCommand(environment),
-                new ClusterCommand(),
-                new StatusCommand(),
-                new ListCommand(),
-                new GetCommand(),
-                new WhyCommand(),
-                new WatchCommand(),
-                new RegisterCommand(),
-                new OverrideCommand(),
-                new DrainCommand(),
-                new CancelCommand(),
-                new ImportCommand(environment),
-                new DiffCommand(environment),
-                new RaftCommand(),
-                new SnapshotCommand(),
-                new CompletionCommand(),
-                new VersionCommand(),
-                new HelpCommand());
-    }
-
-    /** Adds the exit codes of a command that neither asks a node nor has codes of its own. */
-    private static void describeExitCodes(CommandSpec spec) {
-        if (spec.usageMessage().exitCodeList().isEmpty()) {
-            Options.exitCodes(spec, new TreeMap<>(Map.of(0, "done", EXIT_USAGE, "failed; the message says why")));
+        spec.mixinStandardHelpOptions(true).version("rollcall " + Release.VERSION + ", Java " + Runtime.version());
+        UsageMessageSpec usage = spec.usageMessage().exitCodeListHeading("Exit codes:%n");
+        if (usage.exitCodeList().isEmpty()) {
+            usage.exitCodeList(UsageMessageSpec.keyValuesMap("0:done", "2:failed; the message says why"));
         }
-        spec.subcommands().values().forEach(below -> describeExitCodes(below.getCommandSpec()));
-    }
-
-    public CommandLine commandLine() {
-        return rollcall;
+        // An alias is a further key of the same command.
+        Set.copyOf(spec.subcommands().values()).forEach(below -> addCommonParts(below, showsAllSettings));
     }
 
     /** Runs the command that the arguments name, and returns its exit code. */
-    public int run(Console console, String... arguments) {
-        rollcall.setOut(console.out()).setErr(console.err());
-        rollcall.setExecutionStrategy(parsed -> execute(parsed, console));
-        rollcall.setParameterExceptionHandler((wrong, given) -> {
-            console.err().println(explain(wrong));
-            return EXIT_USAGE;
-        });
-        rollcall.setExecutionExceptionHandler((fault, command, parsed) -> {
-            console.err().println("rollcall: a fault of this program. Please report it with these lines:");
-            fault.printStackTrace(console.err());
-            return EXIT_USAGE;
-        });
-        return rollcall.execute(arguments);
+    public static int run(Console console, String... arguments) {
+        return describe(namedIn(List.of(arguments)), false)
+                .setOut(console.out())
+                .setErr(console.err())
+                .setExecutionStrategy(parsed -> execute(parsed, console))
+                .setParameterExceptionHandler((wrong, given) -> {
+                    console.err().println(explain(wrong));
+                    return EXIT_USAGE;
+                })
+                .setExecutionExceptionHandler((fault, command, parsed) -> {
+                    console.err().println("rollcall: a fault of this program. Please report it with these lines:");
+                    fault.printStackTrace(console.err());
+                    return EXIT_USAGE;
+                })
+                .execute(arguments);
     }
 
-    private int execute(ParseResult parsed, Console console) {
+    private static int execute(ParseResult parsed, Console console) {
         Integer helped = CommandLine.executeHelpRequest(parsed);
         if (helped != null) {
             return helped;
         }
-        ParseResult named = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
+        List<CommandLine> path = parsed.asCommandLineList();
+        CommandLine named = path.get(path.size() - 1);
         try {
-            return commands.getOrDefault(named.commandSpec().name(), serve).run(named, console);
+            if (named.getCommand() instanceof Subcommand command) {
+                return command.run(console);
+            }
+            String choices = String.join(", ", named.getSubcommands().keySet());
+            throw new CommandFailedException("say which: " + choices.replaceFirst(", (\\w+)$", " or $1"));
         } catch (CommandFailedException failed) {
             console.err().println("rollcall: " + failed.getMessage());
             return failed.exitCode();
@@ -186,6 +204,13 @@ public final class Commands {
 
     /** Returns one line about wrong arguments. The usage is left out, because it would push the line off the screen. */
     private static String explain(ParameterException wrong) {
+        Throwable cause = wrong.getCause();
+        if (cause instanceof CommandFailedException
+                || cause instanceof InvalidConfigException
+                || cause instanceof InvalidPathException) {
+            // The setter of an option has refused its value.
+            return "rollcall: " + cause.getMessage();
+        }
         CommandLine command = wrong.getCommandLine();
         String problem = String.valueOf(wrong.getMessage()).lines().findFirst().orElse("");
         if (wrong instanceof UnmatchedArgumentException unmatched) {
@@ -204,10 +229,12 @@ public final class Commands {
             return "unknown option '" + typed + "'"
                     + suggestion(typed, command.getCommandSpec().optionsMap().keySet());
         }
-        return command.getSubcommands().isEmpty()
+        Collection<String> known = command.getParent() == null
+                ? all().stream().flatMap(Commands::names).toList()
+                : command.getSubcommands().keySet();
+        return known.isEmpty()
                 ? "unexpected argument '" + typed + "'"
-                : "unknown command '" + typed + "'"
-                        + suggestion(typed, command.getSubcommands().keySet());
+                : "unknown command '" + typed + "'" + suggestion(typed, known);
     }
 
     static String suggestion(String typed, Collection<String> names) {

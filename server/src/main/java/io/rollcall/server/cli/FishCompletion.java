@@ -1,53 +1,65 @@
 package io.rollcall.server.cli;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Completion for fish: one line for each command and option, with its description. */
+/** Completion for fish, which picocli lacks: one line for each command and option, with its description. */
 final class FishCompletion {
     private FishCompletion() {}
 
-    static String script(List<CompletedCommand> commands) {
+    static String script(CommandLine rollcall) {
         StringBuilder script = new StringBuilder("complete -c rollcall -f\n");
-        for (CompletedCommand command : commands) {
-            String start = "complete -c rollcall -n " + quoted(condition(command));
-            for (String word : command.words()) {
-                script.append(start + " -a " + word + " -d " + quoted(description(command, word, commands)) + "\n");
-            }
-            for (OptionSpec option : command.options()) {
-                String[] description = option.description();
-                script.append(start + " -l " + CompletedCommand.name(option).substring(2)
-                        + (CompletedCommand.takesValue(option) ? " -r -F" : "")
-                        + " -d "
-                        + quoted(description.length == 0 ? "" : CompletedCommand.firstSentence(description[0]))
-                        + "\n");
-            }
-        }
+        add(rollcall.getCommandSpec(), List.of(), script);
         return script.toString();
     }
 
-    /** Whether the cursor is behind this command, and not behind one below it. */
-    private static String condition(CompletedCommand command) {
-        if (command.path().isEmpty()) {
-            return "__fish_use_subcommand";
+    /** @param path names from the top, such as {@code raft status}; empty for {@code rollcall} itself */
+    private static void add(CommandSpec spec, List<String> path, StringBuilder script) {
+        Map<String, String> words = new LinkedHashMap<>();
+        spec.subcommands().forEach((name, command) -> {
+            CommandSpec below = command.getCommandSpec();
+            if (!below.usageMessage().hidden()) {
+                words.put(name, firstSentence(below.usageMessage().description()));
+                add(below, Stream.concat(path.stream(), Stream.of(name)).toList(), script);
+            }
+        });
+        for (PositionalParamSpec argument : spec.positionalParameters()) {
+            if (argument.completionCandidates() != null) {
+                argument.completionCandidates().forEach(word -> words.put(word, ""));
+            }
         }
-        String inside = command.path().stream()
-                .map(name -> "__fish_seen_subcommand_from " + name)
-                .collect(Collectors.joining("; and "));
-        return command.words().isEmpty()
-                ? inside
-                : inside + "; and not __fish_seen_subcommand_from " + String.join(" ", command.words());
+        String start = "complete -c rollcall -n " + quoted(condition(path, words.keySet()));
+        words.forEach(
+                (word, description) -> script.append(start + " -a " + word + " -d " + quoted(description) + "\n"));
+        for (OptionSpec option : spec.options()) {
+            script.append(start + " -l " + option.longestName().substring(2)
+                    + (option.arity().min() > 0 ? " -r -F" : "")
+                    + " -d " + quoted(firstSentence(option.description())) + "\n");
+        }
     }
 
-    private static String description(CompletedCommand command, String word, List<CompletedCommand> commands) {
-        return commands.stream()
-                .filter(each -> each.path().size() == command.path().size() + 1
-                        && each.path().subList(0, command.path().size()).equals(command.path())
-                        && each.path().get(command.path().size()).equals(word))
-                .map(CompletedCommand::description)
-                .findFirst()
-                .orElse("");
+    /** Whether the cursor is behind this command, and not behind one below it. */
+    private static String condition(List<String> path, Set<String> words) {
+        if (path.isEmpty()) {
+            return "__fish_use_subcommand";
+        }
+        String inside =
+                path.stream().map(name -> "__fish_seen_subcommand_from " + name).collect(Collectors.joining("; and "));
+        return words.isEmpty() ? inside : inside + "; and not __fish_seen_subcommand_from " + String.join(" ", words);
+    }
+
+    private static String firstSentence(String[] lines) {
+        return lines.length == 0
+                ? ""
+                : lines[0].replaceFirst("(?s)[.](\\s|%n).*|[.]$", "").replace("%%", "%");
     }
 
     private static String quoted(String text) {

@@ -1,48 +1,42 @@
 package io.rollcall.server.cli;
 
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Key;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall help}: explains a command, or lists every setting for a terminal of 80 columns. */
-record HelpCommand() implements Command {
+@Command(name = "help", description = "Explains a command, or lists every setting: help settings.")
+final class HelpCommand implements Subcommand {
     private static final String SETTINGS = "settings";
 
     /** Maximum length of a line without its indentation of four. */
     private static final int WIDTH = 76;
 
-    @Override
-    public CommandSpec spec() {
-        return Options.command("help", "Explains a command, or lists every setting: help settings.")
-                .addPositional(PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("0..*")
-                        .paramLabel("COMMAND")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .description("The command to explain, or the word settings.")
-                        .build());
-    }
+    @Parameters(
+            index = "0..*",
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "The command to explain, or the word settings.")
+    private List<String> words = new ArrayList<>();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        List<String> words = parsed.matchedPositionalValue(0, List.of());
+    public int run(Console console) {
+
         if (words.equals(List.of(SETTINGS))) {
             printSettings(console.out());
             return 0;
         }
-        CommandLine rollcall = parsed.commandSpec().parent().commandLine();
+        CommandLine rollcall = Commands.describe();
         CommandLine command = rollcall;
         for (String word : words) {
             CommandLine next = command.getSubcommands().get(word);

@@ -1,25 +1,24 @@
 package io.rollcall.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
 class CompletionCommandTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -45,7 +44,8 @@ class CompletionCommandTest {
                 IFS=' ' read -ra COMP_WORDS <<< "$1"
                 case "$1" in *' ') COMP_WORDS+=('') ;; esac
                 COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
-                _rollcall rollcall "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD-1]}"
+                COMP_LINE="$1"
+                _complete_rollcall 2> /dev/null
                 printf '%s\\n' "${COMPREPLY[@]}"
                 """;
         return TestProcess.run(
@@ -73,23 +73,25 @@ class CompletionCommandTest {
     }
 
     @Test
-    void bash_offers_commands_first_and_options_where_there_are_none() {
+    void bash_offers_commands_first_and_options_after_a_dash() {
         assertThat(complete("rollcall ")).contains("serve", "ls", "help").doesNotContain("--port", "demo-node");
-        assertThat(complete("rollcall ls ")).contains("--at", "--json").doesNotContain("serve");
+        assertThat(complete("rollcall ls -")).contains("--at", "--json").doesNotContain("serve");
     }
 
     @Test
     void bash_completes_file_names_behind_options_with_a_value_and_in_another_program() {
-        assertThat(complete("rollcall serve --config ")).isEmpty();
+        assertThat(complete("rollcall serve --config pom")).containsExactly("pom.xml");
         assertThat(complete("rollcall register shop -- ser")).isEmpty();
     }
 
     @Test
     void every_command_and_option_is_in_each_script() {
-        new Commands(Map.of()).commandLine().getSubcommands().forEach((name, command) -> {
+        String zsh = script("zsh");
+        String fish = script("fish");
+        Commands.describe().getSubcommands().forEach((name, command) -> {
             if (!command.getCommandSpec().usageMessage().hidden()) {
-                assertThat(script("zsh")).contains("'/" + name + "')");
-                command.getCommandSpec().options().forEach(option -> assertThat(script("fish"))
+                assertThat(zsh).contains("function _picocli_rollcall_" + name + "()");
+                command.getCommandSpec().options().forEach(option -> assertThat(fish)
                         .contains("__fish_seen_subcommand_from " + name)
                         .contains(" -l " + option.longestName().substring(2) + " "));
             }
@@ -99,8 +101,7 @@ class CompletionCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"zsh", "fish"})
     void a_shell_that_is_installed_accepts_the_syntax(String shell) throws IOException {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(bin -> Files.isExecutable(Path.of(bin, shell))));
+        Needs.program(shell, "apt-get install " + shell);
         Path file = Files.writeString(folder.resolve(shell), script(shell));
 
         assertThat(TestProcess.run(PATIENCE, List.of(shell, "-n", file.toString())))

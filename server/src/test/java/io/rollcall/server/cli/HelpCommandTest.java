@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -19,7 +18,7 @@ class HelpCommandTest {
                 .hasSizeLessThanOrEqualTo(24)
                 .allMatch(line -> line.length() <= 80)
                 .contains("  rollcall serve --port 8762 --name b");
-        new Commands(Map.of()).commandLine().getSubcommands().forEach((name, command) -> {
+        Commands.describe().getSubcommands().forEach((name, command) -> {
             if (!command.getCommandSpec().usageMessage().hidden()) {
                 assertThat(help.out()).containsPattern("(?m)^  ([a-z]+, )*" + name + "(, [a-z]+)*  +[a-z]");
             }
@@ -29,7 +28,7 @@ class HelpCommandTest {
 
     @Test
     void every_command_explains_its_exit_codes() {
-        assertExitCodes(new Commands(Map.of()).commandLine());
+        assertExitCodes(Commands.describe());
     }
 
     private static void assertExitCodes(CommandLine command) {

@@ -1,51 +1,65 @@
 package io.rollcall.server.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
-import io.rollcall.server.cli.doctor.ClusterProblems;
+import io.rollcall.server.cli.doctor.NodeReport;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code rollcall cluster}: shows the nodes and links of a cluster, and what is wrong. */
-public record ClusterCommand() implements Command {
-    @Override
-    public CommandSpec spec() {
-        return NodeClient.addOptions(Options.command(
-                "cluster",
+@Command(
+        name = "cluster",
+        description =
                 "Shows the cluster as one node sees it, and what is wrong. Each node has a view of its own: ask others"
-                        + " with --at."));
-    }
+                        + " with --at.")
+public final class ClusterCommand implements Subcommand {
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        NodeClient node = NodeClient.of(parsed, NodeClient.TIMEOUT);
-        JsonNode cluster = node.ask("GET", "cluster");
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            console.out().println(cluster.toPrettyString());
+    public int run(Console console) {
+        return show(at.connect(console), json, console);
+    }
+
+    public static int show(NodeClient node, JsonOption json, Console console) {
+        if (json.isWanted()) {
+            console.printJson(node.ask("GET", "cluster"));
             return 0;
         }
-        console.out().println(PrintedText.printable(cluster.at("/mesh/summary").asText()));
+        NodeReport report = NodeReport.ask(node);
+        ClusterDocument cluster = report.cluster();
+        console.out().println(PrintedText.printable(cluster.mesh().summary()));
         console.out().println();
         nodes(cluster).print(console.out());
-        if (!cluster.path("peers").isEmpty()) {
+        if (!cluster.peers().isEmpty()) {
             console.out().println();
-            peers(cluster.path("peers")).print(console.out());
+            peers(cluster.peers()).print(console.out());
         }
-        JsonNode raft = node.ask("GET", "raft");
-        if (!raft.path("members").isEmpty() && !raft.path("leader").asText("").isEmpty()) {
+        RaftDocument raft = report.raft();
+        if (!raft.members().isEmpty() && raft.leader() != null) {
+            String names =
+                    raft.members().stream().map(RaftDocument.Member::name).collect(Collectors.joining(", "));
             console.out().println();
-            console.out().println("Persistent entries: " + PrintedText.printable(members(raft)));
+            console.out()
+                    .println(PrintedText.printable(
+                            "Persistent entries: stored by " + names + "; " + raft.leader() + " leads"));
         }
-        List<Finding> problems = ClusterProblems.of(cluster, node.ask("GET", "protection"), raft);
+        List<Finding> problems = report.problems();
         console.out().println();
         console.out().println(problems.isEmpty() ? "No problem is known." : "Problems:");
         for (Finding problem : problems) {
@@ -55,59 +69,51 @@ public record ClusterCommand() implements Command {
         return 0;
     }
 
-    private static String members(JsonNode raft) {
-        List<String> names = new ArrayList<>();
-        raft.path("members").forEach(member -> names.add(member.path("name").asText()));
-        return "stored by " + String.join(", ", names) + "; "
-                + raft.path("leader").asText() + " leads";
-    }
-
-    private static TextTable nodes(JsonNode cluster) {
+    private static TextTable nodes(ClusterDocument cluster) {
         TextTable table = new TextTable("NODE", "INSTANCES", "LAST HEARD OF", "STATE");
-        for (JsonNode node : cluster.path("nodes")) {
+        for (ClusterDocument.Node node : cluster.nodes()) {
             table.add(
-                    PrintedText.of(node.path("name").asText()),
-                    PrintedText.of(node.path("homes").asText()),
+                    PrintedText.of(node.name()),
+                    PrintedText.of(Integer.toString(node.homes())),
                     PrintedText.of(heard(node)),
-                    PrintedText.of(state(node, cluster.path("peers"))));
+                    PrintedText.of(state(node, cluster.peers())));
         }
         return table;
     }
 
-    private static String heard(JsonNode node) {
-        if (node.path("self").asBoolean()) {
+    private static String heard(ClusterDocument.Node node) {
+        if (node.self()) {
             return "now";
         }
-        JsonNode millis = node.path("vouchedMillisAgo");
-        return millis.isNumber() ? PrintedText.time(Duration.ofMillis(millis.asLong())) + " ago" : "never";
+        Long millis = node.vouchedMillisAgo();
+        return millis != null ? PrintedText.time(Duration.ofMillis(millis)) + " ago" : "never";
     }
 
-    private static String state(JsonNode node, JsonNode peers) {
-        if (node.path("self").asBoolean()) {
+    private static String state(ClusterDocument.Node node, List<ClusterDocument.Peer> peers) {
+        if (node.self()) {
             return "the node that answers";
         }
-        if (node.path("hidden").asInt() > 0) {
-            return "silent, " + node.path("hidden").asInt() + " instances hidden";
+        if (node.hidden() > 0) {
+            return "silent, " + node.hidden() + " instances hidden";
         }
-        if (node.path("preserved").asBoolean()) {
+        if (node.preserved()) {
             return "silent, instances kept";
         }
-        for (JsonNode peer : peers) {
-            if (peer.path("node").equals(node.path("name"))
-                    && peer.path("link").asText().equals("DOWN")) {
+        for (ClusterDocument.Peer peer : peers) {
+            if (node.name().equals(peer.node()) && peer.link().equals("DOWN")) {
                 return "does not answer";
             }
         }
-        return node.path("behind").asLong() > 0 ? node.path("behind").asLong() + " changes not here yet" : "up to date";
+        return node.behind() > 0 ? node.behind() + " changes not here yet" : "up to date";
     }
 
-    private static TextTable peers(JsonNode peers) {
+    private static TextTable peers(List<ClusterDocument.Peer> peers) {
         TextTable table = new TextTable("PEER", "NODE", "LINK");
-        for (JsonNode peer : peers) {
+        for (ClusterDocument.Peer peer : peers) {
             table.add(
-                    PrintedText.of(peer.path("address").asText()),
-                    PrintedText.of(peer.path("node").asText("?")),
-                    PrintedText.of(link(peer.path("link").asText())));
+                    PrintedText.of(peer.address()),
+                    PrintedText.of(Objects.requireNonNullElse(peer.node(), "?")),
+                    PrintedText.of(link(peer.link())));
         }
         return table;
     }

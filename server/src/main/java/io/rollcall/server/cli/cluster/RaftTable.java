@@ -1,70 +1,69 @@
 package io.rollcall.server.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
-import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
+import io.rollcall.server.protocol.v1.document.RaftDocument.Member;
 import java.io.PrintWriter;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi.Style;
 
-/** The answer of {@code GET /api/v1/raft} for a terminal. Nodes of earlier releases lack some of the fields. */
-record RaftTable(JsonNode status) {
+/** The state of a Raft group for a terminal. */
+record RaftTable(RaftDocument status) {
     private static final String UNKNOWN = "-";
 
     void print(PrintWriter out) {
         out.println(PrintedText.printable(summary()));
-        InstanceFacts.text(status, "why").ifPresent(why -> out.println("Reason: " + why));
-        InstanceFacts.text(status, "staleBecause").ifPresent(why -> out.println("Its entries may be old: " + why));
-        for (JsonNode member : status.path("members")) {
-            if (member.path("comparison").asText().equals("DIFFERENT")) {
-                out.println(PrintedText.printable("Its entries differ from those of "
-                        + member.path("name").asText() + "."));
+        if (status.why() != null) {
+            out.println("Reason: " + PrintedText.printable(status.why()));
+        }
+        if (status.staleBecause() != null) {
+            out.println("Its entries may be old: " + PrintedText.printable(status.staleBecause()));
+        }
+        for (Member member : status.members()) {
+            if (member.isDifferent()) {
+                out.println("Its entries differ from those of " + PrintedText.printable(member.name()) + ".");
             }
         }
-        if (status.at("/disk/nearlyFull").asBoolean()) {
+        if (status.disk() != null && status.disk().nearlyFull()) {
             out.println("Its disk is nearly full, so it refuses persistent writes.");
         }
-        if (!status.path("members").isEmpty()) {
+        if (!status.members().isEmpty()) {
             TextTable table = new TextTable("MEMBER", "ADDRESS", "ROLE", "REACHABLE", "LAG");
-            status.path("members").forEach(member -> add(member, table));
+            status.members().forEach(member -> add(member, table));
             out.println();
             table.print(out);
         }
     }
 
     private String summary() {
-        String node = "Node " + status.path("self").asText();
-        String state = status.path("state").asText();
-        return switch (state) {
+        String node = "Node " + status.self();
+        return switch (status.state()) {
             case "NONE" -> "This node stores no persistent entries.";
             case "ASLEEP" -> node + " has no persistent entries. Raft starts with the first one.";
             case "RUNNING" ->
-                node + (leader().isEmpty() ? " knows no leader." : " runs, and " + leader() + " leads.")
-                        + " Persistent entries: " + status.path("entries").asLong() + ".";
-            default -> node + " is in the state " + PrintedText.words(state) + ".";
+                node + (status.leader() == null ? " knows no leader." : " runs, and " + status.leader() + " leads.")
+                        + " Persistent entries: " + status.entries() + ".";
+            default -> node + " is in the state " + PrintedText.words(status.state()) + ".";
         };
     }
 
-    private String leader() {
-        return status.path("leader").asText("");
-    }
-
-    private void add(JsonNode member, TextTable table) {
-        String name = member.path("name").asText();
-        String role = member.path("role").asText(name.equals(leader()) ? "LEADER" : UNKNOWN);
+    private void add(Member member, TextTable table) {
+        String role = Objects.toString(member.role(), member.name().equals(status.leader()) ? "LEADER" : UNKNOWN);
         table.add(
-                PrintedText.of(name),
-                PrintedText.of(member.path("address").asText(UNKNOWN)),
+                PrintedText.of(member.name()),
+                PrintedText.of(Objects.toString(member.address(), UNKNOWN)),
                 PrintedText.of(PrintedText.words(role)),
-                reachable(member.path("reachable")),
-                PrintedText.of(member.path("lag").asText(UNKNOWN)));
+                reachable(member.reachable()),
+                PrintedText.of(Objects.toString(member.lag(), UNKNOWN)));
     }
 
-    private static PrintedText reachable(JsonNode reachable) {
-        if (!reachable.isBoolean()) {
+    private static PrintedText reachable(@Nullable Boolean reachable) {
+        if (reachable == null) {
             return PrintedText.of(UNKNOWN);
         }
-        return reachable.asBoolean() ? PrintedText.of("yes") : new PrintedText("no", Optional.of(Style.fg_red));
+        return reachable ? PrintedText.of("yes") : new PrintedText("no", Optional.of(Style.fg_red));
     }
 }

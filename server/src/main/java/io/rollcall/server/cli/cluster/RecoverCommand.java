@@ -6,9 +6,9 @@ import io.rollcall.raft.StoppedMember;
 import io.rollcall.raft.StoreStatus.MemberAt;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
 import io.rollcall.server.cli.console.PasswordPrompt;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.TextFile;
@@ -19,67 +19,67 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall raft recover}: makes a new Raft group from the data of a stopped member. Asks no node. */
-final class RecoverCommand {
-    static final String NAME = "recover";
-
-    private static final String CLUSTER = "--cluster";
-    private static final String MEMBERS = "--members";
-    private static final String YES = "--yes";
-
+@Command(
+        name = "recover",
+        exitCodeList = {"0:done", "1:not confirmed, so nothing was changed", "2:the data cannot be recovered"},
+        description =
+                "The last resort if a majority of the members is lost for good: makes a new group from the data of a"
+                        + " stopped node. Writes that only the lost members had are gone.")
+final class RecoverCommand implements Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
-    private RecoverCommand() {}
+    @Parameters(
+            index = "0..*",
+            arity = "1..*",
+            paramLabel = "DIR",
+            description = "The directory with the name of the node, below its data-dir. Copies of the directories of"
+                    + " other members may follow: the newest entries of all are kept.")
+    private List<Path> directories = new ArrayList<>();
 
-    static CommandSpec spec() {
-        CommandSpec spec = Options.command(
-                NAME,
-                "The last resort if a majority of the members is lost for good: makes a new group from the data of a"
-                        + " stopped node. Writes that only the lost members had are gone.");
-        Options.exitCodes(spec, "done", "not confirmed, so nothing was changed", "the data cannot be recovered");
-        return spec.addPositional(PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("1..*")
-                        .required(true)
-                        .paramLabel("DIR")
-                        .type(List.class)
-                        .auxiliaryTypes(Path.class)
-                        .description(
-                                "The directory with the name of the node, below its data-dir. Copies of the directories of"
-                                        + " other members may follow: the newest entries of all are kept.")
-                        .build())
-                .addOption(Options.text(
-                        CLUSTER, "NAME", "The raft.cluster of the new group. Default: the old one and the time."))
-                .addOption(Options.text(
-                        MEMBERS,
-                        "LIST",
-                        "Nodes that the new group adds by itself, once they run without old data: name@host:port, with"
-                                + " commas between. Default: none, and rollcall raft add adds them."))
-                .addOption(Options.flag(YES, "Does not ask for a confirmation."));
-    }
+    @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "The raft.cluster of the new group. Default: the old one and the time.")
+    private @Nullable String typedCluster;
 
-    static int run(ParseResult parsed, Console console) {
-        List<Path> folders = parsed.matchedPositionalValue(0, List.<Path>of()).stream()
+    @Option(
+            names = "--members",
+            paramLabel = "LIST",
+            description =
+                    "Nodes that the new group adds by itself, once they run without old data: name@host:port, with"
+                            + " commas between. Default: none, and rollcall raft add adds them.")
+    private String typedMembers = "";
+
+    @Option(names = "--yes", description = "Does not ask for a confirmation.")
+    private boolean yes;
+
+    @Override
+    public int run(Console console) {
+        List<Path> folders = directories.stream()
                 .map(folder -> folder.toAbsolutePath().normalize())
                 .toList();
-        List<Member> members = Keys.RAFT_MEMBERS.read(parsed.matchedOptionValue(MEMBERS, ""), "flag " + MEMBERS);
+        List<Member> members = Keys.RAFT_MEMBERS.read(typedMembers, "flag --members");
         String time = TIME.format(console.wall().instant());
         try (GroupRecovery recovery = GroupRecovery.open(folders)) {
             StoppedMember member = recovery.member();
             String cluster = Keys.RAFT_CLUSTER.read(
-                    parsed.matchedOptionValue(
-                            CLUSTER, member.cluster().replaceFirst("-\\d{8}-\\d{6}$", "") + "-" + time),
-                    "flag " + CLUSTER);
+                    Objects.requireNonNullElse(
+                            typedCluster, member.cluster().replaceFirst("-\\d{8}-\\d{6}$", "") + "-" + time),
+                    "flag --cluster");
             if (cluster.equals(member.cluster())) {
-                throw new CommandFailedException(CLUSTER + " has to differ from the name of the old group, "
+                throw new CommandFailedException("--cluster has to differ from the name of the old group, "
                         + member.cluster() + ": members of that one may come back");
             }
             Path old = member.directory().resolve("before-recovery-" + time);
@@ -87,7 +87,7 @@ final class RecoverCommand {
             console.out()
                     .println(member.id() + " becomes the only member of a new group, " + cluster
                             + ".\nIts old files stay in " + old + ".");
-            if (!parsed.hasMatchedOption(YES) && !isConfirmed(console)) {
+            if (!yes && !isConfirmed(console)) {
                 console.err().println("rollcall: nothing was changed, because nobody typed yes");
                 return 1;
             }

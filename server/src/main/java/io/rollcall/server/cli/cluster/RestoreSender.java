@@ -7,6 +7,7 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.protocol.v1.backup.BackupEntry;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class RestoreSender {
 
     private int batchSize;
     private int restored;
-    private final List<JsonNode> left = new ArrayList<>();
+    private final List<RestoreDocument.Left> left = new ArrayList<>();
     private long lastProgressNanos;
 
     /** @param total number of entries that will be sent */
@@ -56,9 +57,9 @@ final class RestoreSender {
             return;
         }
         batch.writeBytes(EurekaJson.utf8("]}"));
-        JsonNode answer = post(batch.toByteArray());
-        restored += answer.path("restored").asInt();
-        answer.path("left").forEach(left::add);
+        RestoreDocument answer = node.as(RestoreDocument.class, post(batch.toByteArray()));
+        restored += answer.restored();
+        left.addAll(answer.left());
         batch.reset();
         batchSize = 0;
         if (console.since(lastProgressNanos).compareTo(PROGRESS_INTERVAL) >= 0) {
@@ -87,7 +88,7 @@ final class RestoreSender {
     }
 
     /** Entries that stay as they are, each with the reason. */
-    List<JsonNode> left() {
+    List<RestoreDocument.Left> left() {
         return left;
     }
 }

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.platform.files.TextFile;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -15,69 +15,113 @@ import io.rollcall.server.protocol.v1.backup.BackupEntry;
 import io.rollcall.server.protocol.v1.backup.BackupReader;
 import io.rollcall.server.protocol.v1.backup.BackupReader.Head;
 import io.rollcall.server.protocol.v1.backup.RestorePlan;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
  * Restores the persistent entries in a file. Checks the whole file before the first change, and reads it again to send
  * the entries, so that a large one takes little memory.
  */
-record SnapshotRestore(NodeClient node, Path file, Console console, boolean json) {
+@Command(
+        name = "restore",
+        description = "Brings the entries in a file back. Entries that the file does not have stay as they are.")
+final class SnapshotRestore implements Subcommand {
     private static final int MAX_NAMES = 20;
     private static final double MIB = 1 << 20;
 
-    /** @param missingOnly whether entries that have changed since stay as they are */
-    int run(boolean dryRun, boolean missingOnly) {
+    @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
+    private Path file = Path.of("");
+
+    @Option(names = "--dry-run", description = "Says what would change, and changes nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--missing-only",
+            description = "Adds the entries that are missing, and leaves those that have changed.")
+    private boolean missingOnly;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    record Restored(
+            String saved,
+            long entries,
+            int missing,
+            int changed,
+            long same,
+            long others,
+            int restored,
+            List<RestoreDocument.Left> left) {}
+
+    @Override
+    public int run(Console console) {
+        NodeClient node = at.connect(console, SnapshotCommand.TIMEOUT);
         RestorePlan plan = new RestorePlan();
         Head head = readFile(plan::addSaved);
-        readPresent(plan);
-        ObjectNode report = new ObjectMapper()
-                .createObjectNode()
-                .put("saved", head.saved().toString())
-                .put("entries", head.entries())
-                .put("missing", plan.missing().size())
-                .put("changed", plan.changed().size())
-                .put("same", plan.same())
-                .put("others", plan.others());
-        if (!json) {
-            print(head, plan, missingOnly);
+        readPresent(node, plan);
+        int changed = plan.changed().size();
+        if (!json.isWanted()) {
+            print(head, plan, console.out());
         }
         if (missingOnly) {
             plan.keepChanged();
         }
-        requireRoom(plan);
+        requireRoom(node, plan);
         RestoreSender sender = new RestoreSender(
                 node, console, plan.missing().size() + plan.changed().size());
         if (!dryRun) {
             readFile(entry -> plan.replaced(entry.key()).ifPresent(version -> sender.add(entry.withVersion(version))));
             sender.send();
         }
-        if (json) {
-            report.put("restored", sender.restored()).putArray("left").addAll(sender.left());
-            console.out().println(report.toPrettyString());
+        if (json.isWanted()) {
+            console.printJson(new Restored(
+                    head.saved().toString(),
+                    head.entries(),
+                    plan.missing().size(),
+                    changed,
+                    plan.same(),
+                    plan.others(),
+                    sender.restored(),
+                    sender.left()));
         } else {
-            printResult(dryRun, sender);
+            printResult(sender, console.out());
         }
         return sender.left().isEmpty() ? 0 : CommandFailedException.REFUSED;
     }
 
     /** Refuses a restore that the node's limits would stop halfway. Nodes of earlier releases report no limits. */
-    private void requireRoom(RestorePlan plan) {
-        JsonNode cluster = node.ask("GET", "cluster");
-        int instances = cluster.path("roomForInstances").asInt(Integer.MAX_VALUE);
+    private static void requireRoom(NodeClient node, RestorePlan plan) {
+        ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
+        int instances = Objects.requireNonNullElse(cluster.roomForInstances(), Integer.MAX_VALUE);
         if (plan.missing().size() > instances) {
             throw CommandFailedException.refused("nothing was restored: the file adds "
                     + entries(plan.missing().size()) + ", and limits.instances of " + node + " allows " + instances
                     + " more; raise it on every node");
         }
-        JsonNode share = cluster.path("heap").path("shares").path(Share.REGISTRY.label());
-        long used = share.path("usedBytes").asLong();
-        long room = Math.max(0, share.path("capacityBytes").asLong(Long.MAX_VALUE) - used);
+        ClusterDocument.HeapShare share =
+                cluster.heap() == null ? null : cluster.heap().shares().get(Share.REGISTRY.label());
+        if (share == null) {
+            return;
+        }
+        long used = share.usedBytes();
+        long room = Math.max(0, share.capacityBytes() - used);
         long added = plan.addedBytes();
         if (added > room) {
             throw CommandFailedException.refused(String.format(
@@ -98,7 +142,7 @@ record SnapshotRestore(NodeClient node, Path file, Console console, boolean json
         }
     }
 
-    private void readPresent(RestorePlan plan) {
+    private static void readPresent(NodeClient node, RestorePlan plan) {
         byte[] present = node.download("raft/entries?consistent=true");
         try {
             BackupReader.read(new ByteArrayInputStream(present), plan::addPresent);
@@ -107,37 +151,34 @@ record SnapshotRestore(NodeClient node, Path file, Console console, boolean json
         }
     }
 
-    private void print(Head head, RestorePlan plan, boolean missingOnly) {
-        console.out().println(file + " was saved at " + head.saved() + " and has " + entries(head.entries()) + ":");
-        print(plan.missing(), "missing, to be added");
-        print(plan.changed(), missingOnly ? "changed since, left as they are" : "changed since, to be set back");
-        console.out().println("  " + plan.same() + " the same");
-        console.out().println("Entries that are not in the file, and stay: " + plan.others());
-        console.out().flush();
+    private void print(Head head, RestorePlan plan, PrintWriter out) {
+        out.println(file + " was saved at " + head.saved() + " and has " + entries(head.entries()) + ":");
+        print(plan.missing(), "missing, to be added", out);
+        print(plan.changed(), missingOnly ? "changed since, left as they are" : "changed since, to be set back", out);
+        out.println("  " + plan.same() + " the same");
+        out.println("Entries that are not in the file, and stay: " + plan.others());
+        out.flush();
     }
 
-    private void print(Collection<InstanceKey> keys, String what) {
-        console.out().println("  " + keys.size() + " " + what);
-        keys.stream().limit(MAX_NAMES).forEach(key -> console.out()
-                .println("    " + PrintedText.printable(key.app() + " " + key.id())));
+    private static void print(Collection<InstanceKey> keys, String what, PrintWriter out) {
+        out.println("  " + keys.size() + " " + what);
+        keys.stream()
+                .limit(MAX_NAMES)
+                .forEach(key -> out.println("    " + PrintedText.printable(key.app() + " " + key.id())));
         if (keys.size() > MAX_NAMES) {
-            console.out().println("    and " + (keys.size() - MAX_NAMES) + " more");
+            out.println("    and " + (keys.size() - MAX_NAMES) + " more");
         }
     }
 
-    private void printResult(boolean dryRun, RestoreSender sender) {
+    private void printResult(RestoreSender sender, PrintWriter out) {
         if (dryRun) {
-            console.out().println("Nothing was changed, because of --dry-run.");
+            out.println("Nothing was changed, because of --dry-run.");
             return;
         }
-        for (JsonNode left : sender.left()) {
-            console.out()
-                    .println("Not restored: "
-                            + PrintedText.printable(left.path("app").asText() + " "
-                                    + left.path("id").asText() + ": "
-                                    + left.path("why").asText()));
+        for (RestoreDocument.Left left : sender.left()) {
+            out.println("Not restored: " + PrintedText.printable(left.app() + " " + left.id() + ": " + left.why()));
         }
-        console.out().println("Restored " + entries(sender.restored()) + ".");
+        out.println("Restored " + entries(sender.restored()) + ".");
     }
 
     /** Returns a number of entries in words. */

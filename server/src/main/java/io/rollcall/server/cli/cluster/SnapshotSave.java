@@ -1,9 +1,11 @@
 package io.rollcall.server.cli.cluster;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.protocol.v1.backup.BackupReader;
 import java.io.ByteArrayInputStream;
@@ -13,12 +15,37 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Saves all persistent entries of a cluster to a file that only its owner can read. */
-record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
-    /** @param stale whether to save what the node has if it cannot tell whether that is current */
-    int run(boolean force, boolean stale) {
-        requireTarget(force);
+@Command(name = "save", description = "Saves the persistent entries as they are at one moment.")
+final class SnapshotSave implements Subcommand {
+    @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
+    private Path file = Path.of("");
+
+    @Option(names = "--force", description = "Replaces FILE if it exists.")
+    private boolean force;
+
+    @Option(
+            names = "--stale",
+            description = "Saves what this node has, even if it may lack changes because there is no leader.")
+    private boolean stale;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    record Saved(String file, long entries, long seq, int bytes) {}
+
+    @Override
+    public int run(Console console) {
+        NodeClient node = at.connect(console, SnapshotCommand.TIMEOUT);
+        requireTarget();
         byte[] content = node.download("raft/entries" + (stale ? "" : "?consistent=true"));
         BackupReader.Head head;
         try {
@@ -26,16 +53,9 @@ record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
         } catch (IOException damaged) {
             throw new CommandFailedException("what " + node + " sent is no snapshot: " + damaged.getMessage());
         }
-        write(content, force);
-        if (json) {
-            console.out()
-                    .println(new ObjectMapper()
-                            .createObjectNode()
-                            .put("file", file.toString())
-                            .put("entries", head.entries())
-                            .put("seq", head.seq())
-                            .put("bytes", content.length)
-                            .toPrettyString());
+        write(content);
+        if (json.isWanted()) {
+            console.printJson(new Saved(file.toString(), head.entries(), head.seq(), content.length));
         } else {
             console.out()
                     .println("Saved " + SnapshotRestore.entries(head.entries()) + " to " + file + " ("
@@ -45,7 +65,7 @@ record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
     }
 
     /** Checks the file before a long download. */
-    private void requireTarget(boolean force) {
+    private void requireTarget() {
         Path folder = file.toAbsolutePath().getParent();
         if (Files.isDirectory(file)) {
             throw new CommandFailedException(file + " is a directory; name a file in it");
@@ -59,7 +79,7 @@ record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
     }
 
     /** Writes another file first, so that no incomplete file ever has the final name. */
-    private void write(byte[] content, boolean force) {
+    private void write(byte[] content) {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             Files.deleteIfExists(part);
@@ -68,7 +88,7 @@ record SnapshotSave(NodeClient node, Path file, Console console, boolean json) {
                 try (FileChannel channel = FileChannel.open(part, StandardOpenOption.WRITE)) {
                     channel.force(true);
                 }
-                requireTarget(force);
+                requireTarget();
                 Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(part);

@@ -1,12 +1,20 @@
 package io.rollcall.server.cli.console;
 
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Output streams and clocks of a command. Results go to {@code out}, progress and errors to {@code err}. */
-public record Console(PrintWriter out, PrintWriter err, InstantSource wall, LongSupplier nanos, Sleeper sleeper) {
+/** Environment variables, output streams and clocks of a command. Results go to {@code out}, progress and errors to {@code err}. */
+public record Console(
+        Map<String, String> environment,
+        PrintWriter out,
+        PrintWriter err,
+        InstantSource wall,
+        LongSupplier nanos,
+        Sleeper sleeper) {
     public Console {
         out = new EscapingWriter(out);
     }
@@ -15,6 +23,11 @@ public record Console(PrintWriter out, PrintWriter err, InstantSource wall, Long
     @FunctionalInterface
     public interface Sleeper {
         void sleep(Duration duration) throws InterruptedException;
+    }
+
+    /** Prints a tree, a record, or a list or map of records as indented JSON. */
+    public void printJson(Object document) {
+        out.println(Documents.tree(document).toPrettyString());
     }
 
     /** Returns the time since {@code startNanos} of the monotonic clock. */

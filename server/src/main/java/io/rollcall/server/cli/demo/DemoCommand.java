@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.demo;
 
 import io.rollcall.client.loop.ThreadLoop;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
@@ -20,16 +20,14 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code rollcall demo}: runs one node with sample services in this process, or a cluster of processes. */
-public record DemoCommand(Map<String, String> environment) implements Command {
+@Command(name = "demo", description = "Runs a node, or a cluster, with sample services that come and go.")
+public final class DemoCommand extends SettingsCommand {
     private static final String NODES = "--nodes";
 
     /** Fixed, so that the sample services behave alike in every demo. */
@@ -39,25 +37,29 @@ public record DemoCommand(Map<String, String> environment) implements Command {
     private static final List<Key<?>> SET_BY_CLUSTER = List.of(
             Keys.NAME, Keys.BIND, Keys.PORT, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.RAFT_MEMBERS, Keys.DATA_DIR);
 
-    @Override
-    public CommandSpec spec() {
-        return GivenSettings.command(
-                        "demo", "Runs a node, or a cluster, with sample services that come and go.", Set.of(Keys.PORT))
-                .addOption(OptionSpec.builder(NODES)
-                        .paramLabel("NUMBER")
-                        .type(String.class)
-                        .description("Number of nodes, each in its own process: 1 to " + DemoCluster.MOST_NODES
-                                + ". Default: 1.")
-                        .build());
+    private int nodes = 1;
+
+    public DemoCommand() {
+        super(Keys.PORT);
+    }
+
+    @Option(
+            names = NODES,
+            paramLabel = "NUMBER",
+            description = "Number of nodes, each in its own process: 1 to " + DemoCluster.MOST_NODES + ". Default: 1.")
+    void setNodes(String typed) {
+        if (!typed.matches("[1-" + DemoCluster.MOST_NODES + "]")) {
+            throw new InvalidConfigException(
+                    NODES + ": '" + typed + "' is not allowed; use 1 to " + DemoCluster.MOST_NODES);
+        }
+        nodes = Integer.parseInt(typed);
     }
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        GivenSettings settings = GivenSettings.of(parsed, environment);
-        String nodes = parsed.matchedOptionValue(NODES, "1");
-        return nodes.equals("1")
-                ? runNode(onFreePort(settings), console.out())
-                : runCluster(nodes, settings, console.out());
+    public int run(Console console) {
+        GivenSettings settings = settings(console);
+
+        return nodes == 1 ? runNode(onFreePort(settings), console.out()) : runCluster(settings, console.out());
     }
 
     /** Uses the configured port. Without one, it uses the first free port of 8761 to 8763, or any free port. */
@@ -119,19 +121,14 @@ public record DemoCommand(Map<String, String> environment) implements Command {
         return demo;
     }
 
-    private static int runCluster(String nodes, GivenSettings settings, PrintWriter out) {
-        if (!nodes.matches("[1-" + DemoCluster.MOST_NODES + "]")) {
-            throw new InvalidConfigException(
-                    NODES + ": '" + nodes + "' is not allowed; use 1 to " + DemoCluster.MOST_NODES);
-        }
+    private int runCluster(GivenSettings settings, PrintWriter out) {
         for (Key<?> key : SET_BY_CLUSTER) {
             if (settings.flags().containsKey(key.name())) {
                 throw new InvalidConfigException(
                         "--" + key.name() + " cannot go with " + NODES + " " + nodes + ": each node is given its own");
             }
         }
-        DemoCluster cluster =
-                new DemoCluster(Integer.parseInt(nodes), javaCommand(), arguments(settings), DemoCommand::daemon, out);
+        DemoCluster cluster = new DemoCluster(nodes, javaCommand(), arguments(settings), DemoCommand::daemon, out);
         try {
             cluster.start(new SecureRandom());
             NodeProcess.closeAtExit(cluster::close);

@@ -1,10 +1,9 @@
 package io.rollcall.server.cli.demo;
 
 import ch.qos.logback.classic.Level;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
@@ -13,35 +12,29 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code rollcall demo-node}: one node of a demo cluster. {@link DemoCluster} starts it; users do not. */
-public record DemoNodeCommand(Map<String, String> environment) implements Command {
-    private static final String SHARE = "--share";
+@Command(
+        name = "demo-node",
+        hidden = true,
+        description = "Runs one node of a demo cluster; ends with its standard input.")
+public final class DemoNodeCommand extends SettingsCommand {
 
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = GivenSettings.command(
-                        "demo-node", "Runs one node of a demo cluster; ends with its standard input.", Set.of())
-                .addOption(OptionSpec.builder(SHARE).type(String.class).build());
-        spec.usageMessage().hidden(true);
-        return spec;
-    }
+    @Option(names = "--share")
+    private String share = "1/1";
 
     /** Runs the node until the process that started it ends. */
     @Override
-    public int run(ParseResult parsed, Console console) {
-        Config config = GivenSettings.of(parsed, environment).config();
+    public int run(Console console) {
+        Config config = settings(console).config();
         Node node = NodeProcess.start(config, WarmUp.NONE);
         // The other log lines are off by default.
         NodeProcess.setLogLevel(Demo.class.getName(), Level.INFO);
-        Demo demo = DemoCommand.create(node, Demo.Share.parse(parsed.matchedOptionValue(SHARE, "1/1")));
+        Demo demo = DemoCommand.create(node, Demo.Share.parse(share));
         demo.start();
         try {
             // The demo writes nothing here, but its end closes the stream, even if the demo is killed.

@@ -1,8 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.protocol.Finding;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +23,7 @@ record ClusterCheck(List<NodeReport> nodes) implements Check {
 
     private static void compare(NodeReport one, NodeReport other, Set<Finding> found) {
         if (one.name().equals(other.name())) {
-            if (one.incarnation() != other.incarnation()) {
+            if (one.cluster().incarnation() != other.cluster().incarnation()) {
                 found.add(Finding.problem(
                         "The nodes at " + one.url() + " and " + other.url() + " are both called " + one.name()
                                 + ", so the older one takes no writes.",
@@ -47,9 +45,9 @@ record ClusterCheck(List<NodeReport> nodes) implements Check {
     }
 
     private static void compareGroups(NodeReport one, NodeReport other, Set<Finding> found) {
-        String leader = one.raft().path("leader").asText("");
-        String otherLeader = other.raft().path("leader").asText("");
-        if (!leader.isEmpty() && !otherLeader.isEmpty() && !members(one).equals(members(other))) {
+        String leader = one.raft().leader();
+        String otherLeader = other.raft().leader();
+        if (leader != null && otherLeader != null && !members(one).equals(members(other))) {
             found.add(Finding.problem(
                     "Nodes " + one.name() + " and " + other.name()
                             + " store persistent entries in different groups, led by " + leader + " and " + otherLeader
@@ -59,11 +57,9 @@ record ClusterCheck(List<NodeReport> nodes) implements Check {
     }
 
     private static List<String> members(NodeReport node) {
-        List<String> members = new ArrayList<>();
-        for (JsonNode member : node.raft().path("members")) {
-            members.add(
-                    member.path("name").asText() + "@" + member.path("address").asText());
-        }
-        return members.stream().sorted().toList();
+        return node.raft().members().stream()
+                .map(member -> member.name() + "@" + member.address())
+                .sorted()
+                .toList();
     }
 }

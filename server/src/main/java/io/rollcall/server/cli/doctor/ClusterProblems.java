@@ -1,35 +1,36 @@
 package io.rollcall.server.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Says what is wrong in a cluster as one node sees it, each problem with the setting or command to look at. */
-public final class ClusterProblems {
+final class ClusterProblems {
     private static final Set<String> HEALTHY_RAFT = Set.of("NONE", "ASLEEP", "RUNNING");
     private static final Set<String> HEALTHY_EUREKA = Set.of("NEW", "UP", "SELF");
 
-    private final JsonNode cluster;
+    private final ClusterDocument cluster;
     private final String self;
     private final List<Finding> found = new ArrayList<>();
 
-    private ClusterProblems(JsonNode cluster) {
+    private ClusterProblems(ClusterDocument cluster) {
         this.cluster = cluster;
-        this.self = cluster.path("node").asText();
+        this.self = cluster.node();
     }
 
-    /** Reads the answers of one node to {@code GET cluster}, {@code protection} and {@code raft}. */
-    public static List<Finding> of(JsonNode cluster, JsonNode protection, JsonNode raft) {
-        ClusterProblems problems = new ClusterProblems(cluster);
+    static List<Finding> of(NodeReport node) {
+        ClusterProblems problems = new ClusterProblems(node.cluster());
         problems.findReadiness();
         problems.findLinks();
         problems.findEurekaServers();
-        cluster.path("warnings")
-                .forEach(warning -> problems.add(warning.asText(), "that file at node " + problems.self));
-        problems.findProtection(protection);
-        problems.findRaft(raft);
+        node.cluster().warnings().forEach(warning -> problems.add(warning, "that file at node " + problems.self));
+        problems.findProtection(node.protection());
+        problems.findRaft(node.raft());
         return List.copyOf(problems.found);
     }
 
@@ -37,60 +38,60 @@ public final class ClusterProblems {
         found.add(Finding.problem(what, look));
     }
 
-    private void findRaft(JsonNode raft) {
-        String state = raft.path("state").asText();
-        boolean lacksLeader = state.equals("RUNNING") && raft.path("leader").isNull();
+    private void findRaft(RaftDocument raft) {
+        String state = raft.state();
+        boolean lacksLeader = state.equals("RUNNING") && raft.leader() == null;
         if (lacksLeader || !HEALTHY_RAFT.contains(state)) {
-            add("Persistent entries cannot be changed: " + raft.path("why").asText(), "rollcall raft status");
+            add("Persistent entries cannot be changed: " + raft.why(), "rollcall raft status");
         }
-        for (JsonNode member : raft.path("members")) {
-            if (member.path("comparison").asText().equals("DIFFERENT")) {
+        for (RaftDocument.Member member : raft.members()) {
+            if (member.isDifferent()) {
                 add(
-                        "The persistent entries of node " + self + " differ from those of member "
-                                + member.path("name").asText() + " at the same log index",
+                        "The persistent entries of node " + self + " differ from those of member " + member.name()
+                                + " at the same log index",
                         "start all members: the majority then stops the one that is wrong");
             }
         }
-        String stale = raft.path("staleBecause").asText("");
-        if (!stale.isEmpty()) {
+        String stale = raft.staleBecause();
+        if (stale != null) {
             add("The persistent entries of node " + self + " may be old: " + stale, "rollcall raft status");
         }
     }
 
     private void findReadiness() {
-        if (cluster.path("ready").asBoolean()) {
+        if (cluster.ready()) {
             return;
         }
-        String look = cluster.path("fenced").asBoolean()
+        String look = cluster.fenced()
                 ? "the key name of both nodes"
-                : cluster.at("/mesh/missing").isEmpty() ? "the log of node " + self : "the links that are missing";
-        add("Node " + self + " is not ready: " + cluster.path("notReadyBecause").asText(), look);
+                : cluster.mesh().missing().isEmpty() ? "the log of node " + self : "the links that are missing";
+        add("Node " + self + " is not ready: " + cluster.notReadyBecause(), look);
     }
 
     private void findLinks() {
-        for (JsonNode missing : cluster.at("/mesh/missing")) {
-            String node = missing.path("node").asText("");
-            String address = missing.path("what").asText();
-            String name = node.isEmpty() ? address : "Node " + node + " (" + address + ")";
+        for (ClusterDocument.MissingLink missing : cluster.mesh().missing()) {
+
+            String address = missing.what();
+            String name = missing.node() == null ? address : "Node " + missing.node() + " (" + address + ")";
             String detail = detail(address);
-            String look = missing.path("look").asText();
-            switch (missing.path("link").asText()) {
+            String look = missing.look();
+            switch (String.valueOf(missing.link())) {
                 case "DOWN" -> add(name + " does not answer node " + self + ": " + detail, look(detail, look));
                 case "ONE_WAY" -> {
                     // The other nodes rightly leave out a node that has stepped back.
-                    if (!cluster.path("fenced").asBoolean()) {
+                    if (!cluster.fenced()) {
                         add(name + " answers node " + self + ", but never calls it", look);
                     }
                 }
-                default -> add(name + ": " + missing.path("why").asText(), look);
+                default -> add(name + ": " + missing.why(), look);
             }
         }
     }
 
     private String detail(String address) {
-        for (JsonNode peer : cluster.path("peers")) {
-            if (peer.path("address").asText().equals(address)) {
-                return peer.path("detail").asText("");
+        for (ClusterDocument.Peer peer : cluster.peers()) {
+            if (peer.address().equals(address)) {
+                return Objects.toString(peer.detail(), "");
             }
         }
         return "";
@@ -105,28 +106,27 @@ public final class ClusterProblems {
     }
 
     private void findEurekaServers() {
-        for (JsonNode server : cluster.at("/eureka/peers")) {
-            if (!HEALTHY_EUREKA.contains(server.path("link").asText())) {
+        if (cluster.eureka() == null) {
+            return;
+        }
+        for (ClusterDocument.EurekaPeer server : cluster.eureka().peers()) {
+            if (!HEALTHY_EUREKA.contains(server.link())) {
                 add(
-                        "Eureka server " + server.path("address").asText() + ": "
-                                + server.path("detail").asText(),
+                        "Eureka server " + server.address() + ": " + server.detail(),
                         "the key eureka-peers of node " + self);
             }
         }
     }
 
-    private void findProtection(JsonNode protection) {
-        if (protection.path("active").asBoolean()) {
+    private void findProtection(ProtectionDocument protection) {
+        if (protection.active()) {
             add(
-                    "Self-preservation keeps " + protection.path("held").size() + " expired instances: "
-                            + protection.path("reason").asText(),
+                    "Self-preservation keeps " + protection.held().size() + " expired instances: "
+                            + protection.reason(),
                     "rollcall ls APP, which marks them as held");
         }
-        for (JsonNode silent : protection.path("silentNodes")) {
-            add(
-                    "Node " + silent.path("node").asText() + " is silent: "
-                            + silent.path("reason").asText(),
-                    "that node and its host");
+        for (ProtectionDocument.SilentNode silent : protection.silentNodes()) {
+            add("Node " + silent.node() + " is silent: " + silent.reason(), "that node and its host");
         }
     }
 }

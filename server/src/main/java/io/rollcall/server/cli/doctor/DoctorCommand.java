@@ -1,75 +1,80 @@
 package io.rollcall.server.cli.doctor;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.remote.NodeAccess;
+import io.rollcall.server.cli.remote.AccessOptions;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi.Style;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code rollcall doctor}: finds what keeps a node or a cluster from working. */
-public record DoctorCommand(Map<String, String> environment) implements Command {
+@Command(
+        name = "doctor",
+        exitCodeList = {"0:no problem", "1:problems", "2:could not look, or an argument is wrong"},
+        description =
+                "Finds what keeps a node or a cluster from working, and the line to change. Takes the settings of the"
+                        + " node, as rollcall serve does. Changes nothing.")
+public final class DoctorCommand extends SettingsCommand {
     private static final int PROBLEMS = 1;
 
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = GivenSettings.command(
-                "doctor",
-                "Finds what keeps a node or a cluster from working, and the line to change. Takes the settings of the"
-                        + " node, as rollcall serve does. Changes nothing.",
-                Set.of());
-        NodeAccess.addOptions(spec)
-                .addOption(Options.text(
-                        NodeClient.AT,
-                        "URL",
-                        "Running nodes to ask and compare, with commas between. Default: "
-                                + CommandVariable.AT.variable() + ", or none."))
-                .addOption(NodeClient.json());
-        Options.exitCodes(spec, "no problem", "problems", "could not look, or an argument is wrong");
-        return spec;
-    }
+    @Mixin
+    private final AccessOptions access = new AccessOptions();
+
+    @Option(
+            names = "--at",
+            paramLabel = "URL",
+            description = "Running nodes to ask and compare, with commas between. Default: ROLLCALL_AT, or none.")
+    private @Nullable String urls;
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    record Result(long problems, List<Line> findings) {}
+
+    record Line(String result, String what, @Nullable String change) {}
 
     @Override
-    public int run(ParseResult parsed, Console console) {
+    public int run(Console console) {
         List<Finding> found = new ArrayList<>();
         Config config = Config.of(Map.of());
         try {
-            config = GivenSettings.of(parsed, environment).config();
+            config = settings(console).config();
         } catch (InvalidConfigException wrong) {
             found.add(Finding.problem(String.valueOf(wrong.getMessage())));
         }
         // The findings say the same as warnings in the log of a starting node.
         NodeProcess.setLogLevel(Logger.ROOT_LOGGER_NAME, Level.ERROR);
         Doctor doctor = new Doctor(config, console.wall(), new SecureRandom());
-        boolean asksNodes = Options.given(parsed, CommandVariable.AT).isPresent();
-        if (found.isEmpty() && (!asksNodes || isConfigured(config))) {
+        Optional<OptionValue> at = OptionValue.of(urls, CommandVariable.AT, console);
+        if (found.isEmpty() && (at.isEmpty() || isConfigured(config))) {
             found.addAll(doctor.examineConfig());
         }
-        if (asksNodes) {
-            found.addAll(examineNodes(doctor, NodeClient.of(parsed, NodeClient.TIMEOUT), console));
+        if (at.isPresent()) {
+            found.addAll(
+                    examineNodes(doctor, NodeClient.of(access.open(console), at.get(), NodeClient.TIMEOUT), console));
         }
-        print(found, parsed.hasMatchedOption(NodeClient.JSON), console);
+        print(found, console);
         return found.stream().anyMatch(DoctorCommand::isProblem) ? PROBLEMS : 0;
     }
 
@@ -89,11 +94,7 @@ public record DoctorCommand(Map<String, String> environment) implements Command 
         List<ClockReading> clocks = new ArrayList<>();
         for (NodeClient node : nodes.each()) {
             try {
-                reports.add(new NodeReport(
-                        node.toString(),
-                        node.ask("GET", "cluster"),
-                        node.ask("GET", "protection"),
-                        node.ask("GET", "raft")));
+                reports.add(NodeReport.ask(node));
                 clocks.add(node.clock(console.wall()));
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
@@ -106,19 +107,13 @@ public record DoctorCommand(Map<String, String> environment) implements Command 
         return found;
     }
 
-    private static void print(List<Finding> found, boolean json, Console console) {
-        if (json) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
-            document.put(
-                    "problems", found.stream().filter(DoctorCommand::isProblem).count());
-            var findings = document.putArray("findings");
-            for (Finding finding : found) {
-                findings.addObject()
-                        .put("result", word(finding))
-                        .put("what", finding.what())
-                        .put("change", finding.change().isEmpty() ? null : finding.change());
-            }
-            console.out().println(document.toPrettyString());
+    private void print(List<Finding> found, Console console) {
+        if (json.isWanted()) {
+            List<Line> lines = found.stream()
+                    .map(each -> new Line(word(each), each.what(), Documents.textOrNull(each.change())))
+                    .toList();
+            console.printJson(
+                    new Result(found.stream().filter(DoctorCommand::isProblem).count(), lines));
             return;
         }
         for (Finding finding : found) {

@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,16 +21,19 @@ record HeapCheck(List<NodeReport> nodes) implements Check {
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
         for (NodeReport node : nodes) {
-            JsonNode heap = node.cluster().path("heap");
-            long live = heap.path("liveBytes").asLong();
-            long max = heap.path("maxBytes").asLong();
+            ClusterDocument.Heap heap = node.cluster().heap();
+            if (heap == null) {
+                continue;
+            }
+            long live = heap.liveBytes();
+            long max = heap.maxBytes();
             String share = live / MIB + " of " + max / MIB + " MiB";
             if (live > MAX_SHARE * max) {
                 found.add(Finding.problem(
                         "The heap of node " + node.name() + " stays full after garbage collections: " + share + ".",
                         "ROLLCALL_JAVA_OPTS=-Xmx" + 2 * max / MIB + "m   (node " + node.name()
                                 + "; or lower its cache-mib)"));
-            } else if (max > 0) {
+            } else {
                 found.add(Finding.ok("The heap of node " + node.name() + " has room: " + share + " are in use."));
             }
             found.addAll(budget(node.name(), heap));
@@ -39,16 +42,17 @@ record HeapCheck(List<NodeReport> nodes) implements Check {
     }
 
     /** Checks the shares that only shrink when callers leave. */
-    private static List<Finding> budget(String node, JsonNode heap) {
+    private static List<Finding> budget(String node, ClusterDocument.Heap heap) {
         List<Finding> found = new ArrayList<>();
         for (Share share : List.of(Share.REGISTRY, Share.CONNECTIONS)) {
-            JsonNode report = heap.path("shares").path(share.label());
-            long used = report.path("usedBytes").asLong();
-            long capacity = report.path("capacityBytes").asLong();
+            ClusterDocument.HeapShare report =
+                    heap.shares().getOrDefault(share.label(), new ClusterDocument.HeapShare(0, 0));
+            long used = report.usedBytes();
+            long capacity = report.capacityBytes();
             String uses = "Node " + node + " uses " + used / MIB + " of the " + capacity / MIB
                     + " MiB that its heap budget has for " + share.description() + ".";
             if (used > NEARLY_USED_UP * capacity) {
-                long mib = Math.max(2 * heap.path("maxBytes").asLong() / MIB, HeapBudget.heapMibFor(used));
+                long mib = Math.max(2 * heap.maxBytes() / MIB, HeapBudget.heapMibFor(used));
                 found.add(Finding.problem(
                         uses + " Beyond that, it refuses new ones.",
                         "ROLLCALL_JAVA_OPTS=-Xmx" + mib + "m   (node " + node + ")"));

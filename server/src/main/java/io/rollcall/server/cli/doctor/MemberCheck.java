@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.raft.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,8 +28,8 @@ record MemberCheck(Config config, List<NodeReport> nodes) implements Check {
     private List<Finding> compareGroups() {
         Map<String, List<String>> groups = new LinkedHashMap<>();
         for (NodeReport node : nodes) {
-            if (node.raft().path("group").isTextual()) {
-                groups.computeIfAbsent(node.raft().path("group").asText(), first -> new ArrayList<>())
+            if (node.raft().group() != null) {
+                groups.computeIfAbsent(node.raft().group(), first -> new ArrayList<>())
                         .add(node.name());
             }
         }
@@ -48,8 +48,8 @@ record MemberCheck(Config config, List<NodeReport> nodes) implements Check {
         List<Member> configured = config.get(Keys.RAFT_MEMBERS);
         Set<String> running = new HashSet<>();
         for (NodeReport node : nodes) {
-            for (JsonNode member : node.raft().path("members")) {
-                running.add(member.path("name").asText());
+            for (RaftDocument.Member member : node.raft().members()) {
+                running.add(member.name());
             }
         }
         List<Finding> found = new ArrayList<>();

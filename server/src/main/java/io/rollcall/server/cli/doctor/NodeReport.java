@@ -1,47 +1,47 @@
 package io.rollcall.server.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.protocol.Finding;
-import java.util.ArrayList;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** The answers of one node to {@code GET cluster}, {@code protection} and {@code raft}. */
-public record NodeReport(String url, JsonNode cluster, JsonNode protection, JsonNode raft) {
+/** What one running node says about its cluster. */
+public record NodeReport(String url, ClusterDocument cluster, ProtectionDocument protection, RaftDocument raft) {
     public NodeReport {
         url = url.replaceFirst("/$", "");
     }
 
+    public static NodeReport ask(NodeClient node) {
+        return new NodeReport(
+                node.toString(),
+                node.get("cluster", ClusterDocument.class),
+                node.get("protection", ProtectionDocument.class),
+                node.get("raft", RaftDocument.class));
+    }
+
     String name() {
-        return cluster.path("node").asText();
+        return cluster.node();
     }
 
-    long incarnation() {
-        return cluster.path("incarnation").asLong();
-    }
-
-    List<Finding> problems() {
-        return ClusterProblems.of(cluster, protection, raft);
+    public List<Finding> problems() {
+        return ClusterProblems.of(this);
     }
 
     /** Whether one of its {@code peers} leads to a node, or may do so as soon as it answers. */
     boolean mayKnow(String node) {
-        for (JsonNode peer : cluster.path("peers")) {
-            if (peer.path("node").isNull() || peer.path("node").asText().equals(node)) {
-                return true;
-            }
-        }
-        return false;
+        return cluster.peers().stream()
+                .anyMatch(peer -> peer.node() == null || peer.node().equals(node));
     }
 
     /** The setting {@code peers} with one more address. */
     String peersWith(String address) {
-        List<String> entries = new ArrayList<>();
-        cluster.at("/configuration/entries")
-                .forEach(entry -> entries.add(entry.path("entry").asText()));
-        entries.add(address);
-        return "peers: " + String.join(",", entries) + "   (node " + name()
-                + (entries.size() == 1
-                        ? ""
-                        : ", " + cluster.at("/configuration/setBy").asText()) + ")";
+        ClusterDocument.Configuration peers = cluster.configuration();
+        String before =
+                peers.entries().stream().map(source -> source.entry() + ",").collect(Collectors.joining());
+        return "peers: " + before + address + "   (node " + name() + (before.isEmpty() ? "" : ", " + peers.setBy())
+                + ")";
     }
 }

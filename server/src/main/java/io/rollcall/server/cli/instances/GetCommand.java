@@ -1,37 +1,40 @@
 package io.rollcall.server.cli.instances;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.InstanceFacts;
-import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import java.io.PrintWriter;
 import java.time.Duration;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code rollcall get}: shows one instance. */
-public record GetCommand() implements Command {
-    @Override
-    public CommandSpec spec() {
-        return InstanceClient.addOptions(
-                Options.command("get", "Shows an instance: status, address, lease, metadata."));
-    }
+@Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
+public final class GetCommand implements Subcommand {
+    @Mixin
+    private final InstanceArguments named = new InstanceArguments();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        InstanceClient instance = InstanceClient.of(parsed, NodeClient.TIMEOUT);
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            console.out().println(instance.ask("GET", "").toPrettyString());
+    public int run(Console console) {
+        return show(named.connect(console), json, console);
+    }
+
+    static int show(InstanceClient instance, JsonOption json, Console console) {
+        if (json.isWanted()) {
+            console.printJson(instance.ask("GET", ""));
             return 0;
         }
         InstanceFacts facts = InstanceFacts.ask(instance);
         PrintWriter out = console.out();
         out.println(instance.name());
-        line(out, "status", PrintedText.status(facts.status()) + whose(facts));
+        line(out, "status", PrintedText.status(facts.document().status()) + whose(facts));
         line(out, "address", address(facts.listed()));
         line(
                 out,
@@ -40,15 +43,10 @@ public record GetCommand() implements Command {
                                 facts.registeredAt(), console.wall().instant()))
                         + " ago");
         line(out, "lease", lease(facts));
-        InstanceFacts.text(facts.document().path("check"), "says").ifPresent(says -> line(out, "check", says));
+        facts.check().ifPresent(says -> line(out, "check", says));
         facts.listed()
-                .path("metadata")
-                .properties()
-                .forEach(entry -> line(
-                        out,
-                        "metadata",
-                        PrintedText.printable(
-                                entry.getKey() + "=" + entry.getValue().asText())));
+                .metadata()
+                .forEach((key, value) -> line(out, "metadata", PrintedText.printable(key + "=" + value)));
         return 0;
     }
 
@@ -59,33 +57,28 @@ public record GetCommand() implements Command {
     private static String whose(InstanceFacts facts) {
         return facts.override()
                 .map(status -> ": an operator set " + PrintedText.words(status) + ", the instance says "
-                        + PrintedText.words(facts.ownStatus()))
+                        + PrintedText.words(facts.document().stated()))
                 .orElse("");
     }
 
-    private static String address(JsonNode listed) {
-        return PrintedText.printable(listed.path("hostName").asText() + ", "
-                + listed.path("ipAddr").asText()
-                + (listed.path("port").isNull()
-                        ? ""
-                        : ", port " + listed.path("port").asText())
-                + (listed.path("securePort").isNull()
-                        ? ""
-                        : ", secure port " + listed.path("securePort").asText()));
+    private static String address(ListedInstance listed) {
+        return PrintedText.printable(listed.hostName() + ", " + listed.ipAddr()
+                + (listed.port() == null ? "" : ", port " + listed.port())
+                + (listed.securePort() == null ? "" : ", secure port " + listed.securePort()));
     }
 
     private static String lease(InstanceFacts facts) {
-        if (facts.isPersistent()) {
+        if (facts.listed().isPersistent()) {
             return "none: a persistent entry stays until somebody removes it";
         }
-        if (facts.vouchedBy().isPresent() && !facts.isHeld()) {
+        if (facts.vouchedBy().isPresent() && !facts.listed().held()) {
             return "kept by node " + facts.vouchedBy().get() + ", which listed it "
-                    + PrintedText.time(facts.sinceRenewal()) + " ago";
+                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago";
         }
-        String renewed = "renewed " + PrintedText.time(facts.sinceRenewal()) + " ago, ";
+        String renewed = "renewed " + PrintedText.time(facts.listed().sinceRenewal()) + " ago, ";
         return renewed
-                + (facts.isHeld()
+                + (facts.listed().held()
                         ? "expired, and held by self-preservation"
-                        : "ends in " + PrintedText.time(facts.leaseLeft()));
+                        : "ends in " + PrintedText.time(facts.listed().leaseLeft()));
     }
 }

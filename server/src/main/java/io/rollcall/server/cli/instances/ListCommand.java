@@ -2,101 +2,104 @@ package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.HostAndPort;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
-import java.time.Duration;
-import java.util.ArrayList;
+import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.OverviewDocument;
+import java.io.PrintWriter;
 import java.util.Comparator;
-import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall ls}: lists applications, or the instances of one. */
-public record ListCommand() implements Command {
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = Options.command("ls", "Lists all applications, or the instances of one.")
-                .aliases("list");
-        return NodeClient.addOptions(spec)
-                .addPositional(Options.optionalArgument(0, "APP", "Name of an application, in any letter case."));
-    }
+@Command(name = "ls", aliases = "list", description = "Lists all applications, or the instances of one.")
+public final class ListCommand implements Subcommand {
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "APP",
+            description = "Name of an application, in any letter case.")
+    private @Nullable String app;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        NodeClient node = NodeClient.of(parsed, NodeClient.TIMEOUT);
-        boolean all = !parsed.hasMatchedPositional(0);
-        JsonNode found = all
+    public int run(Console console) {
+        return show(at.connect(console), app, json, console);
+    }
+
+    static int show(NodeClient node, @Nullable String app, JsonOption json, Console console) {
+        JsonNode found = app == null
                 ? node.ask("GET", "applications")
-                : new KnownNames(node).application(InstanceClient.app(parsed.matchedPositionalValue(0, "")));
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            console.out().println(found.toPrettyString());
-        } else if (!all) {
-            instances(found.path("instances")).print(console.out());
-        } else if (found.path("applications").isEmpty()) {
-            console.out().println("No instance is registered.");
+                : new KnownNames(node).application(InstanceClient.app(app));
+        if (json.isWanted()) {
+            console.printJson(found);
+        } else if (app == null) {
+            print(node.as(OverviewDocument.class, found), console.out());
         } else {
-            applications(found.path("applications")).print(console.out());
+            print(node.as(ApplicationDocument.class, found), console.out());
         }
         return 0;
     }
 
-    private static TextTable applications(JsonNode applications) {
+    private static void print(OverviewDocument overview, PrintWriter out) {
+        if (overview.applications().isEmpty()) {
+            out.println("No instance is registered.");
+            return;
+        }
         TextTable table = new TextTable("APPLICATION", "INSTANCES", "STATUS");
-        for (JsonNode application : sorted(applications, "name")) {
-            int instances = 0;
-            List<String> statuses = new ArrayList<>();
-            for (var status : application.path("statuses").properties()) {
-                instances += status.getValue().asInt();
-                statuses.add(status.getValue().asInt() + " " + PrintedText.words(status.getKey()));
-            }
-            table.add(
-                    PrintedText.of(application.path("name").asText()),
-                    PrintedText.of(Integer.toString(instances)),
-                    PrintedText.of(String.join(", ", statuses)));
-        }
-        return table;
+        overview.applications().stream()
+                .sorted(Comparator.comparing(OverviewDocument.Application::name))
+                .forEach(application -> table.add(
+                        PrintedText.of(application.name()),
+                        PrintedText.of(application.statuses().values().stream()
+                                .reduce(0, Integer::sum)
+                                .toString()),
+                        PrintedText.of(application.statuses().entrySet().stream()
+                                .map(count -> count.getValue() + " " + PrintedText.words(count.getKey()))
+                                .collect(Collectors.joining(", ")))));
+        table.print(out);
     }
 
-    private static TextTable instances(JsonNode instances) {
+    private static void print(ApplicationDocument application, PrintWriter out) {
         TextTable table = new TextTable("INSTANCE", "STATUS", "ADDRESS", "RENEWED");
-        for (JsonNode instance : sorted(instances, "id")) {
-            table.add(
-                    PrintedText.of(instance.path("id").asText()),
-                    PrintedText.status(instance.path("status").asText()),
-                    PrintedText.of(address(instance)),
-                    PrintedText.of(renewed(instance)));
-        }
-        return table;
+        application.instances().stream()
+                .sorted(Comparator.comparing(ListedInstance::id))
+                .forEach(instance -> table.add(
+                        PrintedText.of(instance.id()),
+                        PrintedText.status(instance.status()),
+                        PrintedText.of(address(instance)),
+                        PrintedText.of(renewed(instance))));
+        table.print(out);
     }
 
-    private static List<JsonNode> sorted(JsonNode objects, String field) {
-        List<JsonNode> sorted = new ArrayList<>();
-        objects.forEach(sorted::add);
-        sorted.sort(Comparator.comparing(object -> object.path(field).asText()));
-        return sorted;
+    private static String address(ListedInstance instance) {
+        Integer port = instance.port() == null ? instance.securePort() : instance.port();
+        return port == null ? instance.ipAddr() : HostAndPort.join(instance.ipAddr(), port);
     }
 
-    private static String address(JsonNode instance) {
-        JsonNode port = instance.path("port").isNull() ? instance.path("securePort") : instance.path("port");
-        String host = instance.path("ipAddr").asText();
-        return port.isNull() ? host : HostAndPort.join(host, port.asInt());
-    }
-
-    private static String renewed(JsonNode instance) {
-        if (instance.path("mode").asText().equals("persistent")) {
+    private static String renewed(ListedInstance instance) {
+        if (instance.isPersistent()) {
             return "persistent";
         }
-        if (instance.path("vouchedBy").isTextual() && !instance.path("held").asBoolean()) {
-            return "at node " + instance.path("vouchedBy").asText();
+        if (instance.vouchedBy() != null && !instance.held()) {
+            return "at node " + instance.vouchedBy();
         }
-        return PrintedText.time(
-                        Duration.ofSeconds(instance.path("renewedSecondsAgo").asLong()))
-                + (instance.path("held").asBoolean() ? " ago, held" : " ago");
+        return PrintedText.time(instance.sinceRenewal()) + (instance.held() ? " ago, held" : " ago");
     }
 }

@@ -1,47 +1,53 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.cli.remote.NodeClient;
 import java.util.Locale;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall override}: sets or removes the status that an operator gives an instance. */
-public record OverrideCommand() implements Command {
+@Command(
+        name = "override",
+        description = "Sets a status that counts more than what the instance says, or removes it again.")
+public final class OverrideCommand implements Subcommand {
     private static final String NONE = "NONE";
 
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = Options.command(
-                "override", "Sets a status that counts more than what the instance says, or removes it again.");
-        return InstanceClient.addOptions(spec)
-                .addPositional(Options.argument(
-                        2, "STATUS", "up, down, starting or out-of-service; none removes what was set."));
-    }
+    @Mixin
+    private final InstanceArguments named = new InstanceArguments();
+
+    @Parameters(
+            index = "2",
+            paramLabel = "STATUS",
+            description = "up, down, starting or out-of-service; none removes what was set.")
+    private String typedStatus = "";
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        String status = status(parsed.matchedPositionalValue(2, ""));
-        InstanceClient instance = InstanceClient.of(parsed, NodeClient.TIMEOUT);
+    public int run(Console console) {
+        String status = status(typedStatus);
+        InstanceClient instance = named.connect(console);
         if (status.equals(NONE)) {
-            instance.clearOverride(instance.ask("GET", "").path("stated").asText());
+            instance.clearOverride(instance.document().stated());
         } else {
             instance.ask("PUT", "/override?status=" + status);
         }
-        var now = instance.ask("GET", "");
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            console.out().println(now.toPrettyString());
+
+        if (json.isWanted()) {
+            console.printJson(instance.ask("GET", ""));
             return 0;
         }
         console.out()
                 .println(instance.name() + " is "
-                        + PrintedText.status(now.path("status").asText())
+                        + PrintedText.status(instance.document().status())
                         + (status.equals(NONE) ? ", as it says itself." : " now. To undo this, set the status none."));
         return 0;
     }

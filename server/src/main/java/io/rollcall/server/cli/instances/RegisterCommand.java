@@ -1,23 +1,23 @@
 package io.rollcall.server.cli.instances;
 
 import ch.qos.logback.classic.Level;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.protocol.v1.document.IdentityDocument;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -26,78 +26,99 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall register}: keeps an instance registered until it is stopped or while a program runs, or stores a persistent entry. */
-public record RegisterCommand() implements Command {
-    private static final String ID = "--id";
-    private static final String PORT = "--port";
-    private static final String HOST = "--host";
-    private static final String METADATA = "--metadata";
-    private static final String NOW = "--now";
-    private static final String IP = "--ip";
-    private static final String PERSISTENT = "--persistent";
-
+@Command(
+        name = "register",
+        description = {
+            "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
+                    + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an"
+                    + " entry that needs no renewals, and ends.",
+            "Examples:",
+            "  register shop --id shop-1 --port 8000 -- python3 -m http.server",
+            "  register db --id db-1 --host db.example --port 5432 --persistent"
+        })
+public final class RegisterCommand implements Subcommand {
     /** A node's first persistent write waits up to 30 s for the Raft engine. */
     private static final Duration TIMEOUT_OF_ENTRY = Duration.ofMinutes(1);
 
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = Options.command(
-                "register",
-                "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
-                        + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an entry that needs no renewals, and ends.",
-                "Examples:",
-                "  register shop --id shop-1 --port 8000 -- python3 -m http.server",
-                "  register db --id db-1 --host db.example --port 5432 --persistent");
-        return NodeClient.addAddressOptions(spec)
-                .addPositional(Options.argument(0, "APP", "Name of the application."))
-                .addPositional(PositionalParamSpec.builder()
-                        .index("1..*")
-                        .arity("0..*")
-                        .paramLabel("COMMAND")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .description("A program and its arguments, after --.")
-                        .build())
-                .addOption(Options.text(ID, "ID", "Id of the instance, unique within the application.", true))
-                .addOption(Options.text(PORT, "PORT", "The port at which the instance answers.", true))
-                .addOption(Options.text(
-                        HOST,
-                        "HOST",
-                        "Where others reach it. Default: the address from which this machine asks the node."))
-                .addOption(Options.text(IP, "ADDRESS", "Its IP address. Default: that of the host."))
-                .addOption(OptionSpec.builder(METADATA)
-                        .paramLabel("KEY=VALUE")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .arity("1")
-                        .description("An entry of the metadata. Repeat the option for more.")
-                        .build())
-                .addOption(Options.flag(NOW, "Registers at once, without waiting for the port."))
-                .addOption(Options.flag(
-                        PERSISTENT, "Stores or replaces a persistent entry, which stays until it is cancelled."));
+    @Parameters(index = "0", paramLabel = "APP", description = "Name of the application.")
+    private String app = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "0..*",
+            paramLabel = "COMMAND",
+            description = "A program and its arguments, after --.")
+    private List<String> command = new ArrayList<>();
+
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            required = true,
+            description = "Id of the instance, unique within the application.")
+    private String id = "";
+
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description = "Where others reach it. Default: the address from which this machine asks the node.")
+    private @Nullable String host;
+
+    @Option(names = "--ip", paramLabel = "ADDRESS", description = "Its IP address. Default: that of the host.")
+    private @Nullable String ip;
+
+    @Option(
+            names = "--metadata",
+            paramLabel = "KEY=VALUE",
+            description = "An entry of the metadata. Repeat the option for more.")
+    private List<String> entries = new ArrayList<>();
+
+    @Option(names = "--now", description = "Registers at once, without waiting for the port.")
+    private boolean now;
+
+    @Option(
+            names = "--persistent",
+            description = "Stores or replaces a persistent entry, which stays until it is cancelled.")
+    private boolean isPersistent;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    private int port;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            required = true,
+            description = "The port at which the instance answers.")
+    void setPort(String typed) {
+        port = typed.matches("[0-9]{1,5}") ? Integer.parseInt(typed) : 0;
+        if (port < 1 || port > Port.GREATEST) {
+            throw new CommandFailedException(
+                    "--port: '" + PrintedText.printable(typed) + "' is not a port; use 1 to " + Port.GREATEST);
+        }
     }
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        InstanceKey key = InstanceClient.key(parsed.matchedPositionalValue(0, ""), parsed.matchedOptionValue(ID, ""));
-        int port = port(parsed.matchedOptionValue(PORT, ""));
-        Map<String, String> metadata = metadata(parsed.matchedOptionValue(METADATA, List.of()));
-        List<String> command = parsed.matchedPositionalValue(1, List.of());
-        boolean isPersistent = parsed.hasMatchedOption(PERSISTENT);
+    public int run(Console console) {
+        InstanceKey key = InstanceClient.key(app, id);
+        Map<String, String> metadata = metadata();
         if (isPersistent && !command.isEmpty()) {
             throw new CommandFailedException(
-                    PERSISTENT + " runs no program, because the entry would outlast it; leave one of them out");
+                    "--persistent runs no program, because the entry would outlast it; leave one of them out");
         }
-        NodeClient node = NodeClient.of(parsed, isPersistent ? TIMEOUT_OF_ENTRY : NodeClient.TIMEOUT);
-        InetAddress address = address(parsed, node);
-        String host = parsed.matchedOptionValue(HOST, parsed.matchedOptionValue(IP, address.getHostAddress()));
-        Instance instance = Instance.of(key.app(), key.id(), host, address.getHostAddress(), new Port(port, true))
+        NodeClient node = at.connect(console, isPersistent ? TIMEOUT_OF_ENTRY : NodeClient.TIMEOUT);
+        InetAddress address = address(node);
+        String hostName = host != null ? host : ip != null ? ip : address.getHostAddress();
+        Instance instance = Instance.of(key.app(), key.id(), hostName, address.getHostAddress(), new Port(port, true))
                 .withMetadata(metadata);
         if (isPersistent) {
             store(instance, node, console);
@@ -108,9 +129,7 @@ public record RegisterCommand() implements Command {
         ClientSettings settings =
                 node.clientSettings().withoutLookUp().instance(instance).build();
         Sidecar sidecar = new Sidecar(settings, instance, console);
-        return command.isEmpty()
-                ? sidecar.run()
-                : sidecar.run(command, !parsed.hasMatchedOption(NOW), new PortProbe(address, port));
+        return command.isEmpty() ? sidecar.run() : sidecar.run(command, !now, new PortProbe(address, port));
     }
 
     private static void store(Instance instance, NodeClient node, Console console) {
@@ -125,41 +144,30 @@ public record RegisterCommand() implements Command {
                         + PrintedText.argument(instance.id()));
     }
 
-    private static int port(String typed) {
-        if (!typed.matches("[0-9]{1,5}") || Integer.parseInt(typed) < 1 || Integer.parseInt(typed) > Port.GREATEST) {
-            throw new CommandFailedException(
-                    PORT + ": '" + PrintedText.printable(typed) + "' is not a port; use 1 to " + Port.GREATEST);
-        }
-        return Integer.parseInt(typed);
-    }
-
-    private static Map<String, String> metadata(List<String> entries) {
+    private Map<String, String> metadata() {
         Map<String, String> metadata = new LinkedHashMap<>();
         for (String entry : entries) {
             int equals = entry.indexOf('=');
             if (equals < 1) {
                 throw new CommandFailedException(
-                        METADATA + ": '" + PrintedText.printable(entry) + "' is not of the form KEY=VALUE");
+                        "--metadata: '" + PrintedText.printable(entry) + "' is not of the form KEY=VALUE");
             }
             metadata.put(entry.substring(0, equals), entry.substring(equals + 1));
         }
         return metadata;
     }
 
-    private static InetAddress address(ParseResult parsed, NodeClient node) {
-        if (parsed.matchedOptionValue(HOST, "any").isBlank()) {
-            throw new CommandFailedException(HOST + " is empty");
+    private InetAddress address(NodeClient node) {
+        if (host != null && host.isBlank()) {
+            throw new CommandFailedException("--host is empty");
         }
-        if (parsed.hasMatchedOption(IP)) {
-            return resolve(parsed, IP, "");
+        if (ip != null) {
+            return resolve("--ip", ip, "");
         }
-        return parsed.hasMatchedOption(HOST)
-                ? resolve(parsed, HOST, "; if only its callers know it, add " + IP)
-                : node.ownAddress();
+        return host == null ? node.ownAddress() : resolve("--host", host, "; if only its callers know it, add --ip");
     }
 
-    private static InetAddress resolve(ParseResult parsed, String option, String advice) {
-        String host = parsed.matchedOptionValue(option, "");
+    private static InetAddress resolve(String option, String host, String advice) {
         try {
             if (host.isBlank()) {
                 throw new UnknownHostException();
@@ -177,15 +185,13 @@ public record RegisterCommand() implements Command {
      */
     private static void requirePermission(NodeClient node, InstanceKey key, Console console) {
         try {
-            JsonNode caller = node.ask("GET", "identity");
-            List<String> patterns = new ArrayList<>();
-            caller.path("patterns").forEach(pattern -> patterns.add(pattern.asText()));
-            Role role = Role.valueOf(caller.path("role").asText().toUpperCase(Locale.ROOT));
-            if (!new Identity(caller.path("name").asText(), role, patterns).mayChange(key.app())) {
-                throw CommandFailedException.refused(
-                        "'" + PrintedText.printable(caller.path("name").asText())
-                                + "' may not register " + PrintedText.printable(key.app())
-                                + "; rollcall access add gives it a role that may");
+            IdentityDocument caller = node.get("identity", IdentityDocument.class);
+            String name = Objects.requireNonNullElse(caller.name(), "");
+            Role role = Role.valueOf(caller.role().toUpperCase(Locale.ROOT));
+            if (!new Identity(name, role, caller.patterns()).mayChange(key.app())) {
+                throw CommandFailedException.refused("'" + PrintedText.printable(name)
+                        + "' may not register " + PrintedText.printable(key.app())
+                        + "; rollcall access add gives it a role that may");
             }
         } catch (CommandFailedException failed) {
             if (failed.exitCode() == CommandFailedException.REFUSED) {

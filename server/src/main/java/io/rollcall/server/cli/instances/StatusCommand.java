@@ -1,31 +1,44 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.cli.cluster.ClusterCommand;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.Subcommand;
+import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import io.rollcall.server.cli.remote.NodeOptions;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall status}: runs {@code cluster}, {@code ls} or {@code get}, by the number of arguments. */
-public record StatusCommand() implements Command {
-    @Override
-    public CommandSpec spec() {
-        return NodeClient.addOptions(Options.command(
-                        "status", "Shows the cluster, an application or an instance, as cluster, ls and get do."))
-                .addPositional(Options.optionalArgument(0, "APP", "Name of an application, in any letter case."))
-                .addPositional(Options.optionalArgument(1, "ID", "Id of one of its instances."));
-    }
+@Command(name = "status", description = "Shows the cluster, an application or an instance, as cluster, ls and get do.")
+public final class StatusCommand implements Subcommand {
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "APP",
+            description = "Name of an application, in any letter case.")
+    private @Nullable String app;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Id of one of its instances.")
+    private @Nullable String id;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        Command meant =
-                switch (parsed.matchedPositionals().size()) {
-                    case 0 -> new ClusterCommand();
-                    case 1 -> new ListCommand();
-                    default -> new GetCommand();
-                };
-        return meant.run(parsed, console);
+    public int run(Console console) {
+        NodeClient node = at.connect(console);
+        if (app == null) {
+            return ClusterCommand.show(node, json, console);
+        }
+        return id == null
+                ? ListCommand.show(node, app, json, console)
+                : GetCommand.show(new InstanceClient(node, InstanceClient.key(app, id)), json, console);
     }
 }

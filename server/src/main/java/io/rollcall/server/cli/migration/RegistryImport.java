@@ -1,8 +1,6 @@
 package io.rollcall.server.cli.migration;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -12,6 +10,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.Console;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,28 +93,24 @@ public final class RegistryImport {
         if (!json) {
             return;
         }
-        ObjectNode document = new ObjectMapper().createObjectNode();
-        document.put("dryRun", dryRun);
-        ArrayNode imported = document.putArray("imported");
-        plan.bring().stream()
+        List<Named> imported = plan.bring().stream()
                 .map(RegisteredInstance::key)
                 .filter(key -> !refused.containsKey(key))
-                .forEach(key -> imported.addObject().put("app", key.app()).put("id", key.id()));
-        document.put("alike", plan.same().size());
-        named(document.putArray("left"), plan.left());
-        ArrayNode notImported = named(document.putArray("notImported"), refused);
-        source.unusable().forEach(unusable -> notImported
-                .addObject()
-                .put("app", unusable.app())
-                .put("id", unusable.id())
-                .put("why", unusable.reason()));
-        console.out().println(document.toPrettyString());
+                .map(key -> new Named(key.app(), key.id(), null))
+                .toList();
+        List<Named> notImported = new ArrayList<>(Named.all(refused));
+        source.unusable().forEach(each -> notImported.add(new Named(each.app(), each.id(), each.reason())));
+        console.printJson(new Printed(dryRun, imported, plan.same().size(), Named.all(plan.left()), notImported));
     }
 
-    private static ArrayNode named(ArrayNode instances, Map<InstanceKey, String> reasons) {
-        reasons.forEach((key, why) ->
-                instances.addObject().put("app", key.app()).put("id", key.id()).put("why", why));
-        return instances;
+    record Printed(boolean dryRun, List<Named> imported, int alike, List<Named> left, List<Named> notImported) {}
+
+    record Named(String app, String id, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String why) {
+        static List<Named> all(Map<InstanceKey, String> reasons) {
+            return reasons.entrySet().stream()
+                    .map(each -> new Named(each.getKey().app(), each.getKey().id(), each.getValue()))
+                    .toList();
+        }
     }
 
     private ImportPlan plan(Snapshot source, @Nullable Snapshot target) {

@@ -4,26 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.console.Options;
 import io.rollcall.server.cli.console.PrintedText;
-import java.time.Duration;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
 
 /** Requests about the instance that the arguments {@code APP ID} name. */
 public record InstanceClient(NodeClient node, InstanceKey key) {
-    public static CommandSpec addOptions(CommandSpec spec) {
-        return NodeClient.addOptions(spec)
-                .addPositional(Options.argument(0, "APP", "Name of the application, in any letter case."))
-                .addPositional(Options.argument(1, "ID", "Id of the instance, as rollcall ls APP shows it."));
-    }
-
-    /** @param within timeout for an answer of one node */
-    public static InstanceClient of(ParseResult parsed, Duration within) {
-        InstanceKey key = key(parsed.matchedPositionalValue(0, ""), parsed.matchedPositionalValue(1, ""));
-        return new InstanceClient(NodeClient.of(parsed, within), key);
-    }
-
     /** Checks the names, because a wrong one would change the path of a request. */
     public static InstanceKey key(String app, String id) {
         try {
@@ -54,6 +39,10 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
      */
     public JsonNode ask(String method, String more) {
         return node.find(method, path() + more).orElseThrow(() -> new KnownNames(node).unknownInstance(key));
+    }
+
+    public InstanceDocument document() {
+        return node.as(InstanceDocument.class, ask("GET", ""));
     }
 
     /** Removes the override at once. Without a status, the instance would be unknown until it registers again. */

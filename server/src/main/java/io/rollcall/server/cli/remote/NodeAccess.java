@@ -1,22 +1,16 @@
 package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.console.Options;
 import io.rollcall.server.cli.migration.RegistryAddress;
 import io.rollcall.server.cli.migration.RegistryHttp;
 import io.rollcall.server.platform.config.CommandVariable;
-import io.rollcall.server.platform.config.CredentialsFile;
-import io.rollcall.server.platform.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
 
 /**
  * How a command reaches nodes that ask who calls, and whose certificates Java does not know.
@@ -28,40 +22,6 @@ public record NodeAccess(
         Optional<TrustedFile> trusted,
         Optional<String> credentials,
         boolean areCredentialsTyped) {
-    private static final CommandVariable TRUSTED = CommandVariable.TRUSTED_FILE;
-    private static final CommandVariable CREDENTIALS = CommandVariable.CREDENTIALS_FILE;
-
-    public static CommandSpec addOptions(CommandSpec spec) {
-        return spec.addOption(Options.text(
-                        TRUSTED.option(),
-                        "FILE",
-                        "Certificate (PEM) of the CA behind https URLs. Default: " + TRUSTED.variable()
-                                + ", or those of Java."))
-                .addOption(Options.text(
-                        CREDENTIALS.option(),
-                        "FILE",
-                        "File with one line name:password, for each URL that has none. Default: "
-                                + CREDENTIALS.variable() + "."));
-    }
-
-    public static NodeAccess of(ParseResult parsed) {
-        Optional<Options.Given> trusted = Options.given(parsed, TRUSTED);
-        return new NodeAccess(
-                trusted.map(file -> Path.of(file.value())),
-                trusted.map(NodeAccess::open),
-                Options.given(parsed, CREDENTIALS)
-                        .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
-                parsed.hasMatchedOption(CREDENTIALS.option()));
-    }
-
-    private static TrustedFile open(Options.Given file) {
-        try {
-            return TrustedFile.open(Path.of(file.value()));
-        } catch (UnusableFileException unusable) {
-            throw new InvalidConfigException(file.source() + ": " + unusable.getMessage());
-        }
-    }
-
     public RegistryHttp http(Duration within) {
         return new RegistryHttp(within, trusted);
     }

@@ -1,16 +1,15 @@
 package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.doctor.ClockReading;
 import io.rollcall.server.cli.migration.RegistryAddress;
 import io.rollcall.server.cli.migration.RegistryHttp;
-import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -27,17 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
 /** Calls Rollcall's own API at the first node of {@code --at} that answers. */
 public final class NodeClient {
     /** The node that commands address by default. */
     public static final String LOCAL_NODE = "http://127.0.0.1:8761";
-
-    public static final String AT = CommandVariable.AT.option();
-    public static final String JSON = "--json";
 
     /** For requests that a node answers at once. */
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -58,30 +51,8 @@ public final class NodeClient {
         this.addresses = addresses;
     }
 
-    /** Adds the options and exit codes that all commands share that ask a node and print the answer. */
-    public static CommandSpec addOptions(CommandSpec spec) {
-        return addAddressOptions(spec).addOption(json());
-    }
-
-    public static OptionSpec json() {
-        return Options.flag(JSON, "Prints JSON and nothing else.");
-    }
-
-    /** Adds the options that say which node to ask, and how. */
-    public static CommandSpec addAddressOptions(CommandSpec spec) {
-        Options.exitCodes(spec, "done", "refused, or not found", "no node can be asked, or an argument is wrong");
-        spec.addOption(Options.text(
-                AT,
-                "URL",
-                "A node. Of several, with commas between, the first that answers is asked.%nDefault: "
-                        + CommandVariable.AT.variable() + ", or " + LOCAL_NODE));
-        return NodeAccess.addOptions(spec);
-    }
-
-    /** @param within timeout for an answer of one node */
-    public static NodeClient of(ParseResult parsed, Duration within) {
-        NodeAccess access = NodeAccess.of(parsed);
-        Options.Given at = Options.given(parsed, CommandVariable.AT).orElse(new Options.Given(AT, LOCAL_NODE));
+    /** Creates a client that waits {@code within} for an answer of one node. */
+    public static NodeClient of(NodeAccess access, OptionValue at, Duration within) {
         return new NodeClient(access, access.http(within), access.nodes(at.source(), at.value()));
     }
 
@@ -132,6 +103,20 @@ public final class NodeClient {
      */
     public JsonNode ask(String method, String path) {
         return orRefused(send(method, API + path));
+    }
+
+    /** Same as {@link #ask} with {@code GET}, for a document of this type. */
+    public <T extends Record> T get(String path, Class<T> type) {
+        return as(type, ask("GET", path));
+    }
+
+    /** Converts an answer of these nodes. */
+    public <T extends Record> T as(Class<T> type, JsonNode answer) {
+        try {
+            return Documents.read(answer, type);
+        } catch (IOException other) {
+            throw notRollcall(this, "a document that this command does not know");
+        }
     }
 
     /** Same as {@link #ask}, for a path below {@code /eureka/}. */
@@ -219,7 +204,7 @@ public final class NodeClient {
     private static Answer read(RegistryAddress address, RegistryHttp.Answer answer) {
         JsonNode json;
         try {
-            json = new ObjectMapper().readTree(answer.body());
+            json = Documents.parse(answer.body());
         } catch (IOException noJson) {
             throw notRollcall(address, answer.status() + " and no JSON");
         }
@@ -230,7 +215,7 @@ public final class NodeClient {
         return new Answer(answer.status(), json);
     }
 
-    private static CommandFailedException notRollcall(RegistryAddress address, String what) {
+    private static CommandFailedException notRollcall(Object address, String what) {
         return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
     }
 

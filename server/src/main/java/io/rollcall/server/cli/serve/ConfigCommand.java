@@ -1,33 +1,31 @@
 package io.rollcall.server.cli.serve;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.platform.config.Config;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code rollcall config}: prints the settings in force. */
-public record ConfigCommand(Map<String, String> environment) implements Command {
-    @Override
-    public CommandSpec spec() {
-        return GivenSettings.command("config", "Prints the settings in force and where each comes from.", Set.of())
-                .addOption(NodeClient.json());
-    }
+@Command(name = "config", description = "Prints the settings in force and where each comes from.")
+public final class ConfigCommand extends SettingsCommand {
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    record Shown(String value, String source) {}
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        Config config = GivenSettings.of(parsed, environment).config();
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            ObjectNode document = new ObjectMapper().createObjectNode();
-            config.keys().forEach(key -> document.putObject(key.name())
-                    .put("value", config.shown(key))
-                    .put("source", config.setting(key).source()));
-            console.out().println(document.toPrettyString());
+    public int run(Console console) {
+        Config config = settings(console).config();
+        if (json.isWanted()) {
+            Map<String, Shown> document = new LinkedHashMap<>();
+            config.keys()
+                    .forEach(key -> document.put(
+                            key.name(),
+                            new Shown(config.shown(key), config.setting(key).source())));
+            console.printJson(document);
         } else {
             config.describe().forEach(console.out()::println);
         }

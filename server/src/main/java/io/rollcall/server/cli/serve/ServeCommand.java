@@ -1,30 +1,23 @@
 package io.rollcall.server.cli.serve;
 
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RaftConfig;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import java.util.Map;
-import java.util.Set;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
 
 /** {@code rollcall serve}: runs a node until it is stopped. */
-public record ServeCommand(Map<String, String> environment) implements Command {
-    @Override
-    public CommandSpec spec() {
-        return GivenSettings.command(
-                "serve",
-                "Runs a node until it is stopped. rollcall without a command does the same.",
-                Set.of(Keys.PORT, Keys.BIND, Keys.NAME, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.DATA_DIR));
+@Command(name = "serve", description = "Runs a node until it is stopped. rollcall without a command does the same.")
+public final class ServeCommand extends SettingsCommand {
+    public ServeCommand() {
+        super(Keys.PORT, Keys.BIND, Keys.NAME, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.DATA_DIR);
     }
 
     @Override
-    public int run(ParseResult parsed, Console console) {
-        Config config = GivenSettings.of(parsed, environment).config();
+    public int run(Console console) {
+        Config config = settings(console).config();
         // The start of a Raft member creates a log, so look first.
         String data = dataDirectory(config);
         Node node = NodeProcess.start(config, new WarmUp(config.get(Keys.WARM_UP)));

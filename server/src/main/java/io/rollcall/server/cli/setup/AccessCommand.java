@@ -1,21 +1,16 @@
 package io.rollcall.server.cli.setup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PasswordPrompt;
-import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.ChosenSecret;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
-import io.rollcall.server.platform.access.Secret;
 import io.rollcall.server.platform.files.UpdateLock;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,113 +18,122 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall access add|list|remove}: lists and changes the names in an access file. */
-public record AccessCommand() implements Command {
-    private static final String FILE = "--file";
-    private static final String PASSWORD = "--password";
-    private static final String OLD = "--old";
+@Command(
+        name = "access",
+        description = "Lists and changes who may use a node. A running node reads the file again every second.",
+        subcommands = {AccessCommand.Add.class, AccessCommand.Show.class, AccessCommand.Remove.class})
+public final class AccessCommand {
 
-    @Override
-    public CommandSpec spec() {
-        CommandSpec spec = Options.command(
-                "access", "Lists and changes who may use a node. A running node reads the file again every second.");
-        add(spec, "add", "Adds a name, or another secret for it, and prints the new secret.")
-                .addPositional(Options.argument(0, "NAME", "Name of a person or a program."))
-                .addPositional(Options.argument(
-                        1,
-                        "ROLE",
-                        "read, register=APPLICATIONS (names with commas between, * for any part of one), operate,"
-                                + " eureka or admin."))
-                .addOption(Options.flag(
-                        PASSWORD,
-                        "Asks for a password, or reads it from the standard input, instead of"
-                                + " creating a secret."));
-        add(spec, "list", "Lists names and roles.").addOption(NodeClient.json());
-        CommandSpec remove = add(spec, "remove", "Removes a name with all of its secrets.");
-        Options.exitCodes(remove, "done", "the file does not have the name", "failed; the message says why");
-        remove.addPositional(Options.argument(0, "NAME", "The name."))
-                .addOption(Options.flag(OLD, "Keeps the newest secret of the name, and removes the others."));
-        return spec;
+    abstract static class OnFile implements Subcommand {
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                required = true,
+                description = "The file that access.file names.")
+        Path file = Path.of("");
     }
 
-    private static CommandSpec add(CommandSpec access, String name, String description) {
-        CommandSpec spec = Options.command(name, description)
-                .addOption(Options.text(FILE, "FILE", "The file that access.file names.", true));
-        access.addSubcommand(name, spec);
-        return spec;
-    }
+    @Command(name = "list", description = "Lists names and roles.")
+    static final class Show extends OnFile {
+        @Mixin
+        private final JsonOption json = new JsonOption();
 
-    @Override
-    public int run(ParseResult access, Console console) {
-        if (!access.hasSubcommand()) {
-            throw new CommandFailedException("say which: add, list or remove");
-        }
-        ParseResult parsed = access.subcommand();
-        Path file = Path.of(parsed.matchedOptionValue(FILE, ""));
-        switch (parsed.commandSpec().name()) {
-            case "add" -> add(parsed, file, console);
-            case "remove" -> remove(parsed, file, console);
-            default -> list(AccessFile.read(file).entries(), parsed.hasMatchedOption(NodeClient.JSON), console.out());
-        }
-        return 0;
-    }
+        record Line(String name, String role, String kind) {}
 
-    private static void list(List<AccessFile.Entry> entries, boolean json, PrintWriter out) {
-        ArrayNode document = new ObjectMapper().createArrayNode();
-        for (AccessFile.Entry entry : entries) {
-            String name = entry.identity().name();
-            String role = entry.identity().roleText();
-            String kind = entry.secret() instanceof ChosenSecret ? "password" : "secret";
-            document.addObject().put("name", name).put("role", role).put("kind", kind);
-            if (!json) {
-                out.printf("%-11s %-18s %s%n", name, role, kind);
-            }
-        }
-        if (json) {
-            out.println(document.toPrettyString());
-        }
-    }
-
-    private static void add(ParseResult parsed, Path file, Console console) {
-        SecureRandom random = new SecureRandom();
-        try {
-            Identity identity =
-                    Identity.parse(parsed.matchedPositionalValue(0, ""), parsed.matchedPositionalValue(1, ""));
-            if (parsed.hasMatchedOption(PASSWORD)) {
-                Secret chosen = ChosenSecret.of(PasswordPrompt.read(console), random);
-                change(
-                        file,
-                        console,
-                        () -> readOrCreate(file),
-                        before -> before.with(new AccessFile.Entry(identity, chosen)));
+        @Override
+        public int run(Console console) {
+            List<Line> lines = AccessFile.read(file).entries().stream()
+                    .map(entry -> new Line(
+                            entry.identity().name(),
+                            entry.identity().roleText(),
+                            entry.secret() instanceof ChosenSecret ? "password" : "secret"))
+                    .toList();
+            if (json.isWanted()) {
+                console.printJson(lines);
             } else {
-                String secret = GeneratedSecret.generate(random);
-                AccessFile.Entry entry = new AccessFile.Entry(identity, GeneratedSecret.of(secret));
-                change(file, console, () -> readOrCreate(file), before -> before.with(entry));
-                console.err().println("The secret of " + identity.name() + ", which no file contains:");
-                console.out().println(secret);
+                lines.forEach(line -> console.out().printf("%-11s %-18s %s%n", line.name(), line.role(), line.kind()));
             }
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandFailedException(String.valueOf(wrong.getMessage()));
+            return 0;
         }
     }
 
-    private static void remove(ParseResult parsed, Path file, Console console) {
-        String name = parsed.matchedPositionalValue(0, "");
-        int kept = parsed.hasMatchedOption(OLD) ? 1 : 0;
-        AccessFile before = change(file, console, () -> AccessFile.read(file), read -> {
-            List<AccessFile.Entry> found = entries(read, name);
-            if (found.isEmpty()) {
-                throw CommandFailedException.refused(
-                        "'" + name + "' is not in " + file + "; rollcall access list shows the names");
+    @Command(name = "add", description = "Adds a name, or another secret for it, and prints the new secret.")
+    static final class Add extends OnFile {
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of a person or a program.")
+        private String name = "";
+
+        @Parameters(
+                index = "1",
+                paramLabel = "ROLE",
+                description = "read, register=APPLICATIONS (names with commas between, * for any part of one), operate,"
+                        + " eureka or admin.")
+        private String role = "";
+
+        @Option(
+                names = "--password",
+                description = "Asks for a password, or reads it from the standard input, instead of creating a secret.")
+        private boolean hasPassword;
+
+        @Override
+        public int run(Console console) {
+            SecureRandom random = new SecureRandom();
+            try {
+                Identity identity = Identity.parse(name, role);
+                if (hasPassword) {
+                    add(new AccessFile.Entry(identity, ChosenSecret.of(PasswordPrompt.read(console), random)), console);
+                } else {
+                    String secret = GeneratedSecret.generate(random);
+                    add(new AccessFile.Entry(identity, GeneratedSecret.of(secret)), console);
+                    console.err().println("The secret of " + identity.name() + ", which no file contains:");
+                    console.out().println(secret);
+                }
+                return 0;
+            } catch (IllegalArgumentException wrong) {
+                throw new CommandFailedException(String.valueOf(wrong.getMessage()));
             }
-            return read.without(found.subList(0, found.size() - kept)::contains);
-        });
-        int found = entries(before, name).size();
-        console.err().println("Removed " + (found - kept) + " of " + found + " secrets of " + name + ".");
+        }
+
+        private void add(AccessFile.Entry entry, Console console) {
+            change(
+                    file,
+                    console,
+                    () -> Files.notExists(file) ? AccessFile.EMPTY : AccessFile.read(file),
+                    before -> before.with(entry));
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Removes a name with all of its secrets.",
+            exitCodeList = {"0:done", "1:the file does not have the name", "2:failed; the message says why"})
+    static final class Remove extends OnFile {
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name.")
+        private String name = "";
+
+        @Option(names = "--old", description = "Keeps the newest secret of the name, and removes the others.")
+        private boolean keepsNewest;
+
+        @Override
+        public int run(Console console) {
+            int kept = keepsNewest ? 1 : 0;
+            AccessFile before = change(file, console, () -> AccessFile.read(file), read -> {
+                List<AccessFile.Entry> found = entries(read, name);
+                if (found.isEmpty()) {
+                    throw CommandFailedException.refused(
+                            "'" + name + "' is not in " + file + "; rollcall access list shows the names");
+                }
+                return read.without(found.subList(0, found.size() - kept)::contains);
+            });
+            int found = entries(before, name).size();
+            console.err().println("Removed " + (found - kept) + " of " + found + " secrets of " + name + ".");
+            return 0;
+        }
     }
 
     private static List<AccessFile.Entry> entries(AccessFile file, String name) {
@@ -137,10 +141,6 @@ public record AccessCommand() implements Command {
                 .filter(entry -> entry.identity().name().equals(name))
                 .distinct()
                 .toList();
-    }
-
-    private static AccessFile readOrCreate(Path file) {
-        return Files.notExists(file) ? AccessFile.EMPTY : AccessFile.read(file);
     }
 
     /** Replaces the file while no other command does, and returns what it was before. */

@@ -1,69 +1,65 @@
 package io.rollcall.server.cli.setup;
 
-import io.rollcall.server.cli.console.Command;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.Subcommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall init}: writes certificates, secrets and configuration of secured nodes. */
-public record InitCommand(Map<String, String> environment) implements Command {
-    private static final String FOLDER = "--folder";
-    private static final String RENEW = "--renew";
-    private static final String ADD = "--add";
+@Command(
+        name = "init",
+        description = {
+            "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.",
+            "Examples: init a=registry.example.org,10.0.0.5",
+            "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
+            "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
+            "          init --add d=10.0.0.8"
+        })
+public final class InitCommand implements Subcommand {
+    @Parameters(
+            index = "0..*",
+            arity = "0..*",
+            paramLabel = "NODE=HOST",
+            description = "Name of a node, and all host names and IP addresses at which others reach it, with"
+                    + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(names = "--folder", paramLabel = "DIR", description = "The directory to create. Default secured.")
+    private Path folder = Path.of("secured");
+
+    @Option(
+            names = "--add",
+            description = "Writes the directories of further nodes for the cluster in DIR, and prints how they join.")
+    private boolean adds;
+
+    @Option(
+            names = "--renew",
+            description =
+                    "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or for those that"
+                            + " are named. A new node is also added, as by --add. No file of a node is overwritten.")
+    private boolean renews;
 
     @Override
-    public CommandSpec spec() {
-        return Options.command(
-                        "init",
-                        "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.",
-                        "Examples: init a=registry.example.org,10.0.0.5",
-                        "          init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7",
-                        "          init a=127.0.0.1:8761 b=127.0.0.1:8762 c=127.0.0.1:8763",
-                        "          init --add d=10.0.0.8")
-                .addPositional(PositionalParamSpec.builder()
-                        .index("0..*")
-                        .arity("0..*")
-                        .paramLabel("NODE=HOST")
-                        .type(List.class)
-                        .auxiliaryTypes(String.class)
-                        .description(
-                                "Name of a node, and all host names and IP addresses at which others reach it, with"
-                                        + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
-                        .build())
-                .addOption(Options.text(FOLDER, "DIR", "The directory to create. Default secured."))
-                .addOption(Options.flag(
-                        ADD,
-                        "Writes the directories of further nodes for the cluster in DIR, and prints how they join."))
-                .addOption(
-                        Options.flag(
-                                RENEW,
-                                "Writes new keys and certificates, signed by the CA in DIR, for all of its nodes or"
-                                        + " for those that are named. A new node is also added, as by --add. No file of a node is overwritten."));
-    }
-
-    @Override
-    public int run(ParseResult parsed, Console console) {
-        List<String> nodes = parsed.matchedPositionalValue(0, List.of());
-        Path folder = Path.of(parsed.matchedOptionValue(FOLDER, "secured"));
-        Instructions instructions = new Instructions(folder, Launcher.of(System.getProperties(), environment));
-        if (parsed.hasMatchedOption(RENEW) && parsed.hasMatchedOption(ADD)) {
-            throw new CommandFailedException("use either " + ADD + " or " + RENEW);
+    public int run(Console console) {
+        Instructions instructions =
+                new Instructions(folder, Launcher.of(System.getProperties(), console.environment()));
+        if (renews && adds) {
+            throw new CommandFailedException("use either --add or --renew");
         }
         try {
-            if (parsed.hasMatchedOption(RENEW)) {
+            if (renews) {
                 renew(Renewal.plan(folder, nodes), instructions, console);
-            } else if (parsed.hasMatchedOption(ADD)) {
+            } else if (adds) {
                 add(Addition.plan(folder, nodes), instructions, console);
             } else {
                 create(Plan.parse(nodes), instructions, console);

@@ -1,17 +1,19 @@
 package io.rollcall.server.cli.why;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.history.InstanceHistory;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What several nodes list of an application, and which of its instances came and went lately.
@@ -23,17 +25,18 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
     /**
      * What one node knows.
      *
-     * @param history missing if the node cannot say
+     * @param history null if the node cannot say
      * @param story what it lists now, in sentences
      */
-    record Findings(String node, int instances, JsonNode history, List<String> story) {
+    record Findings(String node, int instances, @Nullable HistoryDocument history, List<String> story) {
         static Findings ask(NodeClient node, String app, Instant now) {
             String path = "applications/" + NodeClient.path(app);
-            Optional<JsonNode> listed = node.find("GET", path).map(found -> found.path("instances"));
-            JsonNode history = NodeFindings.history(node, path);
+            Optional<List<ListedInstance>> listed = node.find("GET", path)
+                    .map(found -> node.as(ApplicationDocument.class, found).instances());
+            HistoryDocument history = NodeFindings.history(node, path);
             List<String> story = new ArrayList<>();
             story.add(listed.map(Findings::count)
-                    .orElseGet(() -> history.path("events").isEmpty()
+                    .orElseGet(() -> history == null || history.events().isEmpty()
                             ? "Check the name: "
                                     + new KnownNames(node)
                                             .unknownApplication(app)
@@ -42,25 +45,22 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
                             : "No instance is listed."));
             story.addAll(InstanceStory.ofMemory(history, now));
             String name = PrintedText.printable(
-                    node.ask("GET", "cluster").path("node").asText());
-            return new Findings(name, listed.map(JsonNode::size).orElse(0), history, story);
+                    node.get("cluster", ClusterDocument.class).node());
+            return new Findings(name, listed.map(List::size).orElse(0), history, story);
         }
 
-        private static String count(JsonNode instances) {
-            int up = 0;
-            int held = 0;
-            for (JsonNode instance : instances) {
-                up += instance.path("status").asText().equals("UP") ? 1 : 0;
-                held += instance.path("held").asBoolean() ? 1 : 0;
-            }
+        private static String count(List<ListedInstance> instances) {
+            long up = instances.stream()
+                    .filter(each -> each.status().equals("UP"))
+                    .count();
+            long held = instances.stream().filter(ListedInstance::held).count();
             return "Instances: " + instances.size() + " listed, " + up + " of them up"
                     + (held == 0 ? "." : ", " + held + " held although the lease has expired.");
         }
     }
 
     private List<PastEvent> past() {
-        List<PastEvent> all =
-                PastEvent.merged(nodes.stream().map(Findings::history).toList());
+        List<PastEvent> all = PastEvent.merged(nodes.stream().map(Findings::history));
         return all.subList(Math.max(0, all.size() - InstanceHistory.MOST_PER_APPLICATION), all.size());
     }
 
@@ -84,20 +84,18 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }
 
+    record Printed(String app, List<Node> nodes, List<PastEvent.Printed> events, List<String> notAsked) {
+        record Node(String node, int instances, List<String> story) {}
+    }
+
     @Override
-    public ObjectNode json() {
-        ObjectNode document = new ObjectMapper().createObjectNode().put("app", app);
-        var findings = document.putArray("nodes");
-        for (Findings node : nodes) {
-            var story = findings.addObject()
-                    .put("node", node.node())
-                    .put("instances", node.instances())
-                    .putArray("story");
-            node.story().forEach(story::add);
-        }
-        var events = document.putArray("events");
-        past().forEach(event -> event.write(events.addObject().put("id", event.id())));
-        failures.forEach(document.putArray("notAsked")::add);
-        return document;
+    public Printed json() {
+        return new Printed(
+                app,
+                nodes.stream()
+                        .map(each -> new Printed.Node(each.node(), each.instances(), each.story()))
+                        .toList(),
+                past().stream().map(event -> event.printed(event.id())).toList(),
+                failures);
     }
 }

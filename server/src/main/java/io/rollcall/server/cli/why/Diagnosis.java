@@ -21,15 +21,17 @@ record Diagnosis(String cause, String next) {
     /** Explains the status of an instance that a node lists. {@code past} names the author of a set status. */
     static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
         String command = " " + PrintedText.argument(key.app()) + " " + PrintedText.argument(key.id());
-        if (facts.isHeld()) {
+        if (facts.listed().held()) {
             return new Diagnosis(
-                    "is still listed, although it has not renewed for " + PrintedText.time(facts.sinceRenewal()),
+                    "is still listed, although it has not renewed for "
+                            + PrintedText.time(facts.listed().sinceRenewal()),
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
-        String own = PrintedText.words(facts.ownStatus());
-        String seen = facts.status().equals("UP")
+        String own = PrintedText.words(facts.document().stated());
+        String seen = facts.document().status().equals("UP")
                 ? "is listed, and callers see it as up"
-                : "is listed, but most clients leave it out, because it is " + PrintedText.words(facts.status());
+                : "is listed, but most clients leave it out, because it is "
+                        + PrintedText.words(facts.document().status());
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, "STATUS_SET");
             return new Diagnosis(
@@ -38,14 +40,14 @@ record Diagnosis(String cause, String next) {
                             + set.map(event -> " " + ago(event, now)).orElse("") + ", and the instance says " + own,
                     "Remove what was set: rollcall override" + command + " none");
         }
-        if (!facts.status().equals(facts.ownStatus())) {
+        if (!facts.document().status().equals(facts.document().stated())) {
             return new Diagnosis(
                     seen + ", although the instance says " + own,
                     "See why the health check of the registry fails: rollcall get" + command);
         }
         return new Diagnosis(
                 seen + ", as the instance says itself",
-                facts.status().equals("UP") ? "" : "See what its own health check reports.");
+                facts.document().status().equals("UP") ? "" : "See what its own health check reports.");
     }
 
     private static Optional<PastEvent> last(List<PastEvent> past, String event) {

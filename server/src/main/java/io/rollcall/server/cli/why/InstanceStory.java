@@ -1,13 +1,17 @@
 package io.rollcall.server.cli.why;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Explains in sentences what one node knows of an instance now. */
 final class InstanceStory {
@@ -18,69 +22,65 @@ final class InstanceStory {
      *
      * @param protection what self-preservation holds
      */
-    static List<String> ofKnown(InstanceKey key, InstanceFacts facts, JsonNode protection, Instant now) {
+    static List<String> ofKnown(InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
         List<String> story = new ArrayList<>();
         String registered = "registered " + PrintedText.time(Duration.between(facts.registeredAt(), now)) + " ago";
-        if (facts.isPersistent()) {
+        if (facts.listed().isPersistent()) {
             story.add("It is a persistent entry, " + registered + ". It stays until somebody removes it.");
-            InstanceFacts.text(facts.document().path("check"), "says")
-                    .ifPresent(says -> story.add("The registry's health check says: " + says + "."));
-        } else if (facts.isHeld()) {
-            story.add("It has not renewed for " + PrintedText.time(facts.sinceRenewal())
-                    + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
+            facts.check().ifPresent(says -> story.add("The registry's health check says: " + says + "."));
+        } else if (facts.listed().held()) {
+            story.add(
+                    "It has not renewed for " + PrintedText.time(facts.listed().sinceRenewal())
+                            + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
-                    + PrintedText.time(facts.sinceRenewal()) + " ago.");
+                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago.");
         } else {
-            story.add("It was " + registered + " and renewed " + PrintedText.time(facts.sinceRenewal())
-                    + " ago. Without another renewal, it expires in " + PrintedText.time(facts.leaseLeft()) + ".");
+            story.add("It was " + registered + " and renewed "
+                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago. Without another renewal, it expires in "
+                    + PrintedText.time(facts.listed().leaseLeft()) + ".");
         }
-        if (facts.listed().path("onlyThroughEureka").asBoolean()) {
+        if (facts.listed().onlyThroughEureka()) {
             story.add("It renews at a Eureka server, which passes the renewals on.");
         }
         return story;
     }
 
     /** Returns the reason for which the node holds the instance. */
-    private static String holder(InstanceKey key, JsonNode protection) {
-        for (JsonNode silent : protection.path("silentNodes")) {
-            for (JsonNode held : silent.path("held")) {
-                if (held.path("id").asText().equals(key.id())
-                        && held.path("app").asText().equals(key.app())) {
-                    return silent.path("reason").asText();
-                }
-            }
-        }
-        return protection.path("reason").asText("self-preservation held it a moment ago");
+    private static String holder(InstanceKey key, ProtectionDocument protection) {
+        return protection.silentNodes().stream()
+                .filter(silent -> silent.held().contains(new ProtectionDocument.Held(key.app(), key.id())))
+                .map(ProtectionDocument.SilentNode::reason)
+                .findFirst()
+                .orElse(Objects.toString(protection.reason(), "self-preservation held it a moment ago"));
     }
 
     /** Explains why a node may lack an instance that others list. */
-    static List<String> ofMissing(JsonNode cluster) {
+    static List<String> ofMissing(ClusterDocument cluster) {
         List<String> story = new ArrayList<>();
         story.add("It is not listed.");
-        for (JsonNode node : cluster.path("nodes")) {
-            if (node.path("hidden").asInt() > 0) {
-                story.add("Node " + node.path("name").asText() + " is silent, and "
-                        + node.path("hidden").asInt() + " of its instances are hidden. This may be one of them.");
+        for (ClusterDocument.Node node : cluster.nodes()) {
+            if (node.hidden() > 0) {
+                story.add("Node " + node.name() + " is silent, and " + node.hidden()
+                        + " of its instances are hidden. This may be one of them.");
             }
         }
-        for (JsonNode missing : cluster.at("/mesh/missing")) {
-            story.add("The link to " + missing.path("what").asText()
+        for (ClusterDocument.MissingLink missing : cluster.mesh().missing()) {
+            story.add("The link to " + missing.what()
                     + " is missing, so an instance that registered there may be unknown here. Look at "
-                    + missing.path("look").asText() + ".");
+                    + missing.look() + ".");
         }
         return story;
     }
 
-    /** Says if the node remembers nothing. Nothing is to be said otherwise. */
-    static List<String> ofMemory(JsonNode history, Instant now) {
-        if (history.isMissingNode()) {
+    /** Returns a sentence if the node remembers nothing. */
+    static List<String> ofMemory(@Nullable HistoryDocument history, Instant now) {
+        if (history == null) {
             return List.of("This node does not say what happened: its release is too old, or it stopped just now.");
         }
-        return history.path("events").isEmpty()
+        return history.events().isEmpty()
                 ? List.of("This node remembers nothing of it. It started "
-                        + PrintedText.time(Duration.between(
-                                Instant.parse(history.path("since").asText()), now))
+                        + PrintedText.time(Duration.between(Instant.parse(history.since()), now))
                         + " ago.")
                 : List.of();
     }

@@ -1,17 +1,18 @@
 package io.rollcall.server.cli.why;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An event of an instance that a node remembers.
@@ -23,30 +24,29 @@ import java.util.Optional;
  * @param by who caused it; empty if the registry did, or if the caller may not see it
  */
 record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
-    private static PastEvent read(JsonNode event) {
+    private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
-                event.path("id").asText(),
-                Instant.parse(event.path("at").asText()),
-                PrintedText.printable(event.path("node").asText()),
-                event.path("event").asText(),
-                PrintedText.printable(event.path("says").asText()),
-                InstanceFacts.text(event, "by"),
-                event.path("times").asInt(1));
+                Objects.toString(event.id(), ""),
+                Instant.parse(event.at()),
+                PrintedText.printable(event.node()),
+                event.event(),
+                PrintedText.printable(event.says()),
+                Optional.ofNullable(event.by()).map(PrintedText::printable),
+                event.times());
     }
 
     /**
      * Merges what several nodes remember, in the order of time. Of a write that all of them learned, the node that made it
      * knows the author and the exact time.
      */
-    static List<PastEvent> merged(Collection<JsonNode> histories) {
+    static List<PastEvent> merged(Stream<@Nullable HistoryDocument> histories) {
         Map<String, PastEvent> events = new LinkedHashMap<>();
-        for (JsonNode history : histories) {
-            String node = history.path("node").asText();
-            for (JsonNode each : history.path("events")) {
+        for (HistoryDocument history : histories.filter(Objects::nonNull).toList()) {
+            String node = history.node();
+            for (HistoryDocument.Event each : history.events()) {
                 PastEvent event = read(each);
-                String write = each.path("write").asText(node + " " + events.size());
-                boolean isAuthority =
-                        event.by.isPresent() || each.path("node").asText().equals(node);
+                String write = Objects.toString(each.write(), node + " " + events.size());
+                boolean isAuthority = event.by.isPresent() || each.node().equals(node);
                 events.merge(write, event, (known, other) -> isAuthority && known.by.isEmpty() ? other : known);
             }
         }
@@ -70,13 +70,18 @@ record PastEvent(String id, Instant at, String node, String event, String says, 
         return lineBeginning(PrintedText.printable(id) + " ");
     }
 
-    void write(ObjectNode to) {
-        to.put("at", at.toString())
-                .put("node", node)
-                .put("event", event)
-                .put("says", says)
-                .put("by", by.orElse(null))
-                .put("times", times);
+    /** An event in the output of {@code --json}. Only lists of several instances have the id. */
+    record Printed(
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String id,
+            String at,
+            String node,
+            String event,
+            String says,
+            @Nullable String by,
+            int times) {}
+
+    Printed printed(@Nullable String shownId) {
+        return new Printed(shownId, at.toString(), node, event, says, by.orElse(null), times);
     }
 
     private String lineBeginning(String subject) {

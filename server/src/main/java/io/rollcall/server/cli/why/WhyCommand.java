@@ -1,22 +1,30 @@
 package io.rollcall.server.cli.why;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rollcall.server.cli.console.Command;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.Options;
+import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.NodeOptions;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParseResult;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
 
 /** {@code rollcall why}: says why callers see an instance, or do not, or which instances of an application came and went. */
-public record WhyCommand() implements Command {
+@Command(
+        name = "why",
+        description =
+                "Says why callers see an instance, or do not, and what happened to it. Without ID, lists the instances"
+                        + " that came and went lately. Asks every node of --at, because each knows a part.")
+public final class WhyCommand implements Subcommand {
     /** The answer for an instance or an application. */
     interface Report {
         /** Whether any node lists it. */
@@ -24,46 +32,48 @@ public record WhyCommand() implements Command {
 
         void print(PrintWriter out);
 
-        ObjectNode json();
+        Record json();
     }
 
-    @Override
-    public CommandSpec spec() {
-        return NodeClient.addOptions(Options.command(
-                        "why",
-                        "Says why callers see an instance, or do not, and what happened to it. Without ID, lists the instances that came and went lately. Asks every node of --at,"
-                                + " because each knows a part."))
-                .addPositional(Options.argument(0, "APP", "Name of the application, in any letter case."))
-                .addPositional(Options.optionalArgument(1, "ID", "Id of the instance, as rollcall ls APP shows it."));
-    }
+    @Parameters(index = "0", paramLabel = "APP", description = "Name of the application, in any letter case.")
+    private String typedApp = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "Id of the instance, as rollcall ls APP shows it.")
+    private @Nullable String id;
+
+    @Mixin
+    private final NodeOptions at = new NodeOptions();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
 
     @Override
-    public int run(ParseResult parsed, Console console) {
+    public int run(Console console) {
         Instant now = console.wall().instant();
-        Report report = parsed.hasMatchedPositional(1) ? ofInstance(parsed, now) : ofApplication(parsed, now);
-        if (parsed.hasMatchedOption(NodeClient.JSON)) {
-            console.out().println(report.json().toPrettyString());
+        Report report = id == null
+                ? ofApplication(InstanceClient.app(typedApp), at.connect(console), now)
+                : ofInstance(InstanceClient.key(typedApp, id), at.connect(console), now);
+        if (json.isWanted()) {
+            console.printJson(report.json());
         } else {
             report.print(console.out());
         }
         return report.isListed() ? 0 : CommandFailedException.REFUSED;
     }
 
-    private static Report ofInstance(ParseResult parsed, Instant now) {
-        InstanceClient instance = InstanceClient.of(parsed, NodeClient.TIMEOUT);
+    private static Report ofInstance(InstanceKey key, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        List<NodeFindings> nodes = askEach(
-                instance.node(), node -> NodeFindings.ask(new InstanceClient(node, instance.key()), now), failures);
-        return WhyReport.of(instance.key(), nodes, failures, now);
+        var nodes = askEach(all, node -> NodeFindings.ask(new InstanceClient(node, key), now), failures);
+        return WhyReport.of(key, nodes, failures, now);
     }
 
-    private static Report ofApplication(ParseResult parsed, Instant now) {
-        String app = InstanceClient.app(parsed.matchedPositionalValue(0, ""));
+    private static Report ofApplication(String app, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        var nodes = askEach(
-                NodeClient.of(parsed, NodeClient.TIMEOUT),
-                node -> ApplicationReport.Findings.ask(node, app, now),
-                failures);
+        var nodes = askEach(all, node -> ApplicationReport.Findings.ask(node, app, now), failures);
         return new ApplicationReport(app, nodes, failures);
     }
 

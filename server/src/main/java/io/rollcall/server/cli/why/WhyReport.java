@@ -1,7 +1,5 @@
 package io.rollcall.server.cli.why;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.PrintedText;
 import java.io.PrintWriter;
@@ -22,8 +20,7 @@ record WhyReport(
 
     /** @param nodes at least one */
     static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
-        List<PastEvent> past =
-                PastEvent.merged(nodes.stream().map(NodeFindings::history).toList());
+        List<PastEvent> past = PastEvent.merged(nodes.stream().map(NodeFindings::history));
         return new WhyReport(key, diagnosis(key, nodes, past, now), nodes, past, failures);
     }
 
@@ -71,22 +68,28 @@ record WhyReport(
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }
 
+    record Printed(
+            String app,
+            String id,
+            String cause,
+            String next,
+            List<Node> nodes,
+            List<PastEvent.Printed> events,
+            List<String> notAsked) {
+        record Node(String node, boolean known, List<String> story) {}
+    }
+
     @Override
-    public ObjectNode json() {
-        ObjectNode document = new ObjectMapper().createObjectNode();
-        document.put("app", key.app()).put("id", key.id());
-        document.put("cause", diagnosis.cause()).put("next", diagnosis.next());
-        var findings = document.putArray("nodes");
-        for (NodeFindings node : nodes) {
-            var story = findings.addObject()
-                    .put("node", node.node())
-                    .put("known", node.facts().isPresent())
-                    .putArray("story");
-            node.story().forEach(story::add);
-        }
-        var events = document.putArray("events");
-        past.forEach(event -> event.write(events.addObject()));
-        failures.forEach(document.putArray("notAsked")::add);
-        return document;
+    public Printed json() {
+        return new Printed(
+                key.app(),
+                key.id(),
+                diagnosis.cause(),
+                diagnosis.next(),
+                nodes.stream()
+                        .map(each -> new Printed.Node(each.node(), each.facts().isPresent(), each.story()))
+                        .toList(),
+                past.stream().map(event -> event.printed(null)).toList(),
+                failures);
     }
 }

@@ -48,8 +48,9 @@ public record ClusterResource(
         ClusterReport report = current.get();
         ClusterView view = report.view();
         List<ClusterDocument.MissingLink> missing = report.missing().stream()
-.map(link -> new ClusterDocument.MissingLink(link.what(), link.node(), link.link(), link.why(), link.look()))
-.toList();
+                .map(link ->
+                        new ClusterDocument.MissingLink(link.what(), link.node(), link.link(), link.why(), link.look()))
+                .toList();
         return Documents.response(new ClusterDocument(
                 view.self().name(),
                 view.self().incarnation(),

@@ -6,6 +6,7 @@ import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.IdentityDocument;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -13,14 +14,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
 import org.glassfish.grizzly.http.server.Request;
-import org.jspecify.annotations.Nullable;
 
 /** Tells a caller who it is for this node, and what it may do, so that the web page offers only that. */
 @Path(NativeApi.BASE + "/identity")
 public record IdentityResource() {
-
-    /** @param name null on a node without access file */
-    record IdentityDocument(@Nullable String name, String role, List<String> patterns) {}
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)

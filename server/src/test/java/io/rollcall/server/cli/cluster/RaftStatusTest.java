@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.Main;
+import io.rollcall.server.cli.doctor.NodeReports;
 import io.rollcall.server.node.RunningNode;
-import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RaftStatusTest {
     private static List<String> printed(String status) {
         StringWriter out = new StringWriter();
-        new RaftTable(JsonText.read(status)).print(new PrintWriter(out, true));
+        new RaftTable(NodeReports.raft(status)).print(new PrintWriter(out, true));
         return out.toString().lines().toList();
     }
 

@@ -2,9 +2,6 @@ package io.rollcall.server.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.protocol.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,16 +10,8 @@ import org.junit.jupiter.api.Test;
 class ClusterProblemsTest {
     private static final String HEALTHY = "{'node':'a','ready':true}";
 
-    private static JsonNode json(String text) {
-        try {
-            return new ObjectMapper().readTree(text.replace('\'', '"'));
-        } catch (JsonProcessingException broken) {
-            throw new IllegalArgumentException(text, broken);
-        }
-    }
-
-    private static List<Finding> problems(String cluster, String protection, String raft) {
-        return ClusterProblems.of(json(cluster), json(protection), json(raft));
+    private static List<Finding> problems(String cluster, String raft) {
+        return NodeReports.of(cluster, raft).problems();
     }
 
     private static String link(String link, String detail) {
@@ -32,15 +21,15 @@ class ClusterProblemsTest {
 
     @Test
     void a_healthy_node_has_no_problem() {
-        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'a'}")).isEmpty();
-        assertThat(problems(HEALTHY, "{}", "{'state':'ASLEEP','leader':null}")).isEmpty();
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':'a'}")).isEmpty();
+        assertThat(problems(HEALTHY, "{'state':'ASLEEP','leader':null}")).isEmpty();
     }
 
     @Test
     void a_member_that_is_behind_says_how_far() {
-        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'b','staleBecause':null}"))
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':'b','staleBecause':null}"))
                 .isEmpty();
-        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'b','staleBecause':'it is 7 behind'}"))
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':'b','staleBecause':'it is 7 behind'}"))
                 .containsExactly(Finding.problem(
                         "The persistent entries of node a may be old: it is 7 behind", "rollcall raft status"));
     }
@@ -50,7 +39,7 @@ class ClusterProblemsTest {
         String members = "[{'name':'a','comparison':'SAME'},{'name':'b','comparison':'UNKNOWN'},"
                 + "{'name':'c','comparison':'DIFFERENT'}]";
 
-        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':'a','members':" + members + "}"))
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':'a','members':" + members + "}"))
                 .extracting(Finding::what)
                 .containsExactly(
                         "The persistent entries of node a differ from those of member c at the same log index");
@@ -58,13 +47,13 @@ class ClusterProblemsTest {
 
     @Test
     void a_missing_link_names_the_setting_that_is_wrong() {
-        assertThat(problems(link("DOWN", "cannot connect"), "{}", "{'state':'NONE'}"))
+        assertThat(problems(link("DOWN", "cannot connect"), "{'state':'NONE'}"))
                 .containsExactly(
                         Finding.problem("Node b (http://b:1) does not answer node a: cannot connect", "the key peers"));
-        assertThat(problems(link("DOWN", "it does not accept our secret (401)"), "{}", "{'state':'NONE'}"))
+        assertThat(problems(link("DOWN", "it does not accept our secret (401)"), "{'state':'NONE'}"))
                 .extracting(Finding::change)
                 .containsExactly("the key cluster-secret-file of both nodes: the files must be equal");
-        assertThat(problems(link("ONE_WAY", ""), "{}", "{'state':'NONE'}"))
+        assertThat(problems(link("ONE_WAY", ""), "{'state':'NONE'}"))
                 .containsExactly(
                         Finding.problem("Node b (http://b:1) answers node a, but never calls it", "the key peers"));
     }
@@ -75,14 +64,14 @@ class ClusterProblemsTest {
                 .replace(
                         "'ready':true",
                         "'ready':false,'fenced':true," + "'notReadyBecause':'another process is named a'");
-        assertThat(problems(cluster, "{}", "{'state':'NONE'}"))
+        assertThat(problems(cluster, "{'state':'NONE'}"))
                 .containsExactly(Finding.problem(
                         "Node a is not ready: another process is named a", "the key name of both nodes"));
     }
 
     @Test
     void a_group_without_a_leader_is_a_problem() {
-        assertThat(problems(HEALTHY, "{}", "{'state':'RUNNING','leader':null,'why':'there is no leader'}"))
+        assertThat(problems(HEALTHY, "{'state':'RUNNING','leader':null,'why':'there is no leader'}"))
                 .containsExactly(Finding.problem(
                         "Persistent entries cannot be changed: there is no leader", "rollcall raft status"));
     }

@@ -118,7 +118,8 @@ class DoctorCommandTest {
         late.start();
         try (RunningNode node = new RunningNode()) {
             late.stubFor(get(anyUrl())
-                    .willReturn(okJson("{\"ready\":true,\"node\":\"late\",\"state\":\"NONE\"}")
+                    .willReturn(okJson(
+                                    "{\"ready\":true,\"node\":\"late\",\"mesh\":{},\"configuration\":{},\"state\":\"NONE\"}")
                             .withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
             assertThat(atNodes(node.url() + "," + late.baseUrl()).out())
                     .containsPattern("problem The clock of " + node.url() + "/? is \\d+ s ahead of that of "

@@ -4,14 +4,12 @@ import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.protocol.Finding;
-import io.rollcall.testkit.JsonText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HeapCheckTest {
     private static HeapCheck check(String cluster) {
-        return new HeapCheck(List.of(
-                new NodeReport("http://a:1", JsonText.read(cluster), JsonText.read("{}"), JsonText.read("{}"))));
+        return new HeapCheck(List.of(NodeReports.of(cluster, "{}")));
     }
 
     private static HeapCheck check(int liveMib, int maxMib) {

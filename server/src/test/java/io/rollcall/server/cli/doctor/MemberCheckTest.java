@@ -4,7 +4,6 @@ import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
@@ -17,19 +16,12 @@ class MemberCheckTest {
         for (String name : running) {
             raft.withArray("members").addObject().put("name", name);
         }
-        JsonNode none = JsonNodeFactory.instance.objectNode();
         return new MemberCheck(
-                config("name=a", "raft.members=" + configured),
-                List.of(new NodeReport("http://a:1", none, none, raft)));
+                config("name=a", "raft.members=" + configured), List.of(NodeReports.of("{}", raft.toString())));
     }
 
     private static NodeReport node(String name, @Nullable String group) {
-        JsonNodeFactory json = JsonNodeFactory.instance;
-        return new NodeReport(
-                "http://" + name,
-                json.objectNode().put("node", name),
-                json.objectNode(),
-                json.objectNode().put("group", group));
+        return NodeReports.of("{'node':'" + name + "'}", group == null ? "{}" : "{'group':'" + group + "'}");
     }
 
     @Test

@@ -73,7 +73,12 @@ class DiffCommandTest {
 
     private int watch(Duration length, Duration timeout) {
         Console around = new Console(
-                new PrintWriter(out, true), new PrintWriter(err, true), () -> Instant.EPOCH, () -> nanos, pause -> {
+                Map.of(),
+                new PrintWriter(out, true),
+                new PrintWriter(err, true),
+                () -> Instant.EPOCH,
+                () -> nanos,
+                pause -> {
                     nanos += pause.toNanos();
                     Runnable next = seconds.poll();
                     if (next != null) {

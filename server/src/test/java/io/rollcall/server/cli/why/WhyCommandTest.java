@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.why;
 
+import static io.rollcall.server.cli.doctor.NodeReports.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +10,11 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.remote.InstanceFacts;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.Ports;
@@ -17,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WhyCommandTest {
@@ -116,13 +123,15 @@ class WhyCommandTest {
                 """
                 {"at":"2026-01-01T00:00:0%sZ","event":"STATUS_SET","says":"was set to DOWN","by":%s,"node":"b",
                  "write":%s,"times":1}""";
-        String history = "{\"node\":\"%s\",\"events\":[%s]}";
-        List<PastEvent> past = PastEvent.merged(List.of(
-                JsonText.read(history.formatted("a", event.formatted(5, "null", "\"b@1:7\""))),
-                JsonText.read(history.formatted(
-                        "b",
-                        event.formatted(3, "\"ops\\u001b[31m\"", "\"b@1:7\"") + ","
-                                + event.formatted(4, "null", "null")))));
+        String history = "{\"node\":\"%s\",\"since\":\"2026-01-01T00:00:00Z\",\"events\":[%s]}";
+        List<PastEvent> past = PastEvent.merged(Stream.of(
+                read(HistoryDocument.class, history.formatted("a", event.formatted(5, "null", "\"b@1:7\""))),
+                read(
+                        HistoryDocument.class,
+                        history.formatted(
+                                "b",
+                                event.formatted(3, "\"ops\\u001b[31m\"", "\"b@1:7\"") + ","
+                                        + event.formatted(4, "null", "null")))));
 
         assertThat(past.stream().map(PastEvent::line))
                 .containsExactly(
@@ -133,11 +142,14 @@ class WhyCommandTest {
     @Test
     void an_expired_instance_is_explained_by_what_holds_it() {
         InstanceFacts facts = new InstanceFacts(
-                JsonText.read("{\"mode\":\"ephemeral\",\"status\":\"UP\",\"stated\":\"UP\"}"),
-                JsonText.read(
+                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP'}"),
+                read(
+                        ListedInstance.class,
+                        "{'mode':'ephemeral'}",
                         """
                         {"registeredAt":"2026-01-01T00:00:00Z","renewedSecondsAgo":300,"leaseSecondsLeft":0,"held":true}"""));
-        JsonNode protection = JsonText.read(
+        ProtectionDocument protection = read(
+                ProtectionDocument.class,
                 """
                 {"reason":"too many at once","silentNodes":[
                   {"reason":"node b is silent","held":[{"app":"SHOP","id":"s-1"}]}]}""");
@@ -171,13 +183,16 @@ class WhyCommandTest {
 
     private static NodeFindings findings(String node, String listed) {
         InstanceFacts facts = new InstanceFacts(
-                JsonText.read("{\"mode\":\"ephemeral\",\"status\":\"UP\",\"stated\":\"UP\"}"), JsonText.read(listed));
-        return new NodeFindings(node, Optional.of(facts), "", JsonText.read("{\"events\":[]}"), List.of());
+                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP'}"),
+                read(ListedInstance.class, "{'mode':'ephemeral'}", listed));
+        return new NodeFindings(node, Optional.of(facts), "", null, List.of());
     }
 
     @Test
     void a_missing_instance_may_be_hidden_or_behind_a_missing_link() {
-        JsonNode cluster = JsonText.read(
+        ClusterDocument cluster = read(
+                ClusterDocument.class,
+                "{'node':'a','configuration':{}}",
                 """
                 {"nodes":[{"name":"a","hidden":0},{"name":"b","hidden":4}],
                  "mesh":{"missing":[{"what":"http://c:1","look":"the key peers of node a"}]}}""");

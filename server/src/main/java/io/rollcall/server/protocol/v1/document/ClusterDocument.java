@@ -18,10 +18,10 @@ public record ClusterDocument(
         @Nullable String notReadyBecause,
         boolean fenced,
         boolean alone,
-        Mesh mesh,
+        @JsonProperty(required = true) Mesh mesh,
         List<Node> nodes,
         List<Peer> peers,
-        Configuration configuration,
+        @JsonProperty(required = true) Configuration configuration,
         @Nullable Eureka eureka,
         @Nullable Access access,
         @Nullable Tls tls,
@@ -95,7 +95,7 @@ public record ClusterDocument(
 
     public record Received(long batches, long items, long bytes, long refusedCallers) {}
 
-    /** @param refused number of refused requests by status */
+    /** Callers without a name or TLS, and the number of refused requests by status. */
     public record Access(boolean admitsAnonymous, List<Unsecured> unsecured, Map<Integer, Long> refused) {}
 
     /** A caller without a name or without TLS. */

@@ -61,7 +61,7 @@ public final class Documents {
         return MAPPER.readTree(json);
     }
 
-    /** @throws IOException if {@code json} is no such document */
+    /** Converts a tree to a record, and throws if it is no such document. */
     public static <T extends Record> T read(JsonNode json, Class<T> type) throws IOException {
         if (!json.isObject()) {
             throw new IOException("expected a JSON object");

@@ -1,13 +1,12 @@
 package io.rollcall.server.protocol.v1.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to {@code GET protection}: the instances that self-preservation holds, and why. */
 public record ProtectionDocument(
-        @JsonProperty(required = true) boolean active,
+        boolean active,
         @Nullable String since,
         @Nullable String reason,
         List<Held> held,

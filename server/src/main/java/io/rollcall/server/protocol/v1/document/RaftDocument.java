@@ -26,7 +26,7 @@ public record RaftDocument(
 
     public record NoGroup(String state, String why) {}
 
-    /** @param comparison whether the member has the same entries as this node */
+    /** A member. {@code comparison} says whether it has the same entries as this node. */
     public record Member(
             String name,
             @Nullable String address,

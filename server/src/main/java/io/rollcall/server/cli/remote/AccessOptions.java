@@ -1,0 +1,49 @@
+package io.rollcall.server.cli.remote;
+
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.console.OptionValue;
+import io.rollcall.server.platform.config.CommandVariable;
+import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that say how to reach secured nodes. */
+public final class AccessOptions {
+    @Option(
+            names = "--trusted-file",
+            paramLabel = "FILE",
+            description =
+                    "Certificate (PEM) of the CA behind https URLs. Default: ROLLCALL_TRUSTED_FILE, or those of Java.")
+    private @Nullable String trustedFile;
+
+    @Option(
+            names = "--credentials-file",
+            paramLabel = "FILE",
+            description =
+                    "File with one line name:password, for each URL that has none. Default: ROLLCALL_CREDENTIALS_FILE.")
+    private @Nullable String credentialsFile;
+
+    /** Reads the files. */
+    public NodeAccess open(Console console) {
+        Optional<OptionValue> trusted = OptionValue.of(trustedFile, CommandVariable.TRUSTED_FILE, console);
+        return new NodeAccess(
+                trusted.map(file -> Path.of(file.value())),
+                trusted.map(AccessOptions::open),
+                OptionValue.of(credentialsFile, CommandVariable.CREDENTIALS_FILE, console)
+                        .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
+                credentialsFile != null);
+    }
+
+    private static TrustedFile open(OptionValue file) {
+        try {
+            return TrustedFile.open(Path.of(file.value()));
+        } catch (UnusableFileException unusable) {
+            throw new InvalidConfigException(file.source() + ": " + unusable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package io.rollcall.server.protocol.v1.document;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET identity}: who the caller is, and what it may do.
+ *
+ * @param name null on a node without access file
+ * @param patterns the applications that the role {@code register} may change
+ */
+public record IdentityDocument(
+        @Nullable String name, @JsonProperty(required = true) String role, List<String> patterns) {}

@@ -1,0 +1,43 @@
+package io.rollcall.server.cli.doctor;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.document.RaftDocument;
+import io.rollcall.testkit.JsonText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+
+/** Builds what a node reports from JSON that has only the fields that matter, with single or double quotes. */
+public final class NodeReports {
+    private NodeReports() {}
+
+    static NodeReport of(String cluster, String raft) {
+        return new NodeReport(
+                "http://a:1",
+                read(ClusterDocument.class, "{'node':'a','mesh':{},'configuration':{}}", cluster),
+                read(ProtectionDocument.class, "{}"),
+                raft(raft));
+    }
+
+    public static RaftDocument raft(String json) {
+        return read(RaftDocument.class, "{'state':'NONE'}", json);
+    }
+
+    /** Reads one document. Fields of later parts replace those of earlier ones. */
+    public static <T extends Record> T read(Class<T> type, String... parts) {
+        try {
+            ObjectNode all = object("{}");
+            Stream.of(parts).forEach(part -> all.setAll(object(part)));
+            return Documents.read(all, type);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    private static ObjectNode object(String json) {
+        return (ObjectNode) JsonText.read(json.replace('\'', '"'));
+    }
+}
