@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads JSON into a {@link Tree}; a key that appears twice is an error. */
-final class JsonTree {
+public final class JsonTree {
 
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
@@ -20,7 +20,7 @@ final class JsonTree {
 
     private JsonTree() {}
 
-    static Tree parse(byte[] document) {
+    public static Tree parse(byte[] document) {
         try {
             return tree(JSON.readTree(document));
         } catch (IOException e) {

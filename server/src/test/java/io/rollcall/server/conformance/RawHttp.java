@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Sends requests byte for byte, because HTTP libraries add, reorder or correct headers. Keeps its connection until the
  * server closes it. For one thread at a time.
  */
-final class RawHttp implements AutoCloseable {
+public final class RawHttp implements AutoCloseable {
     private final URI base;
     private @Nullable HttpConnection connection;
 
-    RawHttp(EurekaUnderTest server) {
+    public RawHttp(EurekaUnderTest server) {
         this.base = server.base();
     }
 
-    HttpAnswer send(Request request) {
+    public HttpAnswer send(Request request) {
         StringBuilder head = new StringBuilder(256);
         head.append(request.method()).append(' ');
         head.append(base.getRawPath()).append(request.path()).append(" HTTP/1.1\r\n");
@@ -36,7 +36,7 @@ final class RawHttp implements AutoCloseable {
     }
 
     /** Sends a head, including its final empty line, and a body with the framing that the head announces. */
-    HttpAnswer send(String head, byte[] body, boolean toHead) {
+    public HttpAnswer send(String head, byte[] body, boolean toHead) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes(head.getBytes(StandardCharsets.ISO_8859_1));
         bytes.writeBytes(body);

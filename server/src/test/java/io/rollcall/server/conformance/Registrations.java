@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Sets up the state of a server with client requests only. */
-final class Registrations {
+public final class Registrations {
 
     private final RawHttp http;
 
-    Registrations(RawHttp http) {
+    public Registrations(RawHttp http) {
         this.http = http;
     }
 
     /** Cancels every instance, which also removes its status override. */
-    void clear() {
+    public void clear() {
         for (Tree.Branch instance :
                 Tree.of(http.send(Request.get("apps", "application/json"))).instances()) {
             expect(200, Request.of("DELETE", pathOf(instance)));
@@ -27,7 +27,7 @@ final class Registrations {
      * Registers instances so that the server shows them as recorded. A replicated registration sets the instance's own
      * data, because it passes the status rules unchanged. The operation that follows sets the actionType.
      */
-    void bringAbout(List<Tree.Branch> recorded) {
+    public void bringAbout(List<Tree.Branch> recorded) {
         for (Tree.Branch instance : recorded) {
             String action = instance.text("actionType");
             if (action.equals("MODIFIED")) {

@@ -7,30 +7,30 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the server under test. Apart from {@link RecordedAnomaliesTest}, no other class of this package uses classes
+ * Provides the server under test. Apart from {@code RecordedAnomaliesTest}, no other class of this package uses classes
  * of Rollcall. By default the server is a node in this process that runs until the tests end.
  *
  * <p>{@code -Drollcall.test.url=http://host:port/eureka/} selects another server, and {@code
  * -Drollcall.test.url.nodelta=...} one with deltas disabled. {@code -Drollcall.test.deviations=off} declares that the
  * server is the reference, for which no deviation is allowed.
  */
-final class ServerUnderTest {
+public final class ServerUnderTest {
     private static final Map<String, EurekaUnderTest> STARTED = new HashMap<>();
 
     private ServerUnderTest() {}
 
     /** A server with test settings: no peers, no response cache, deltas enabled. */
-    static EurekaUnderTest standard() {
+    public static EurekaUnderTest standard() {
         return named("rollcall.test.url", Map.of());
     }
 
     /** A server with deltas disabled. */
-    static EurekaUnderTest withoutDelta() {
+    public static EurekaUnderTest withoutDelta() {
         return named("rollcall.test.url.nodelta", Map.of("delta.enabled", "false"));
     }
 
     /** Whether the server is Rollcall with its deliberate deviations, not the reference. */
-    static boolean deviates() {
+    public static boolean deviates() {
         return !"off".equals(System.getProperty("rollcall.test.deviations"));
     }
 

@@ -17,7 +17,7 @@ import javax.xml.stream.XMLStreamReader;
  * element with attributes becomes {@code $}. {@code application} and {@code instance} become lists, and {@code
  * overriddenstatus} gets its JSON spelling.
  */
-final class XmlTree {
+public final class XmlTree {
 
     private static final XMLInputFactory FACTORY = XMLInputFactory.newFactory();
     private static final Set<String> LISTS = Set.of("applications/application", "application/instance");
@@ -25,7 +25,7 @@ final class XmlTree {
 
     private XmlTree() {}
 
-    static Tree parse(byte[] document) {
+    public static Tree parse(byte[] document) {
         try {
             XMLStreamReader reader =
                     FACTORY.createXMLStreamReader(new ByteArrayInputStream(document), StandardCharsets.UTF_8.name());

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rollcall.server.interop.RollcallProcess;
-import io.rollcall.server.interop.SecuredNode;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.server.interop.RollcallProcess;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;

@@ -3,7 +3,7 @@ package io.rollcall.server.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.interop.SecuredNode;
+import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.TestProcess;
 import java.net.http.HttpClient;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.rollcall.server.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.interop.RollcallProcess;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;

@@ -3,7 +3,7 @@ package io.rollcall.server.platform.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.interop.RollcallProcess;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;

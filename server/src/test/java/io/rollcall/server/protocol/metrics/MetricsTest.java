@@ -3,9 +3,9 @@ package io.rollcall.server.protocol.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.interop.RollcallProcess;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;

@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.interop.RollcallProcess;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.peers;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static io.rollcall.server.cluster.OddCluster.DIRTY;
+import static io.rollcall.server.protocol.peers.OddCluster.DIRTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
@@ -17,7 +17,6 @@ import io.rollcall.replication.record.Version;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.cluster.OddCluster;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.Collections;

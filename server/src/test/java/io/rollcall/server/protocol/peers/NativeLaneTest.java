@@ -2,14 +2,13 @@ package io.rollcall.server.protocol.peers;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static io.rollcall.server.cluster.OddCluster.DIRTY;
+import static io.rollcall.server.protocol.peers.OddCluster.DIRTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.cluster.OddCluster;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.interop.Wiretap;
+import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;

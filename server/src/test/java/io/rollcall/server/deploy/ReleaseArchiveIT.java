@@ -1,0 +1,154 @@
+package io.rollcall.server.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.guides.Guide;
+import io.rollcall.server.guides.SecurityGuideIT;
+import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.traffic.SecuredNode;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Starts three secured nodes from the release archive, and watches them with Prometheus, as the guides say. Then it kills
+ * one and follows the runbook.
+ */
+@Tag("system")
+class ReleaseArchiveIT {
+    private static final Path DOCS = Path.of("..", "docs");
+    private static final Guide METRICS = new Guide(DOCS.resolve("monitoring.md"));
+    private static final List<String> NAMES = List.of("a", "b", "c");
+
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    /** Prometheus scrapes once a minute by default. */
+    private static final String FASTER = "global: { scrape_interval: 1s, evaluation_interval: 1s }\n";
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private final List<Integer> ports = Ports.free(3);
+    private final List<TestProcess> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        nodes.forEach(TestProcess::close);
+    }
+
+    /** Unpacks the archive, and returns its folder. */
+    private Path unpack() {
+        Path archive = ReleaseArchive.newest();
+        TestProcess.run(Duration.ofMinutes(1), List.of("tar", "xzf", archive.toString(), "-C", folder.toString()));
+        return folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
+    }
+
+    private ProcessBuilder shell(Path release, Path directory, String script) {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script).directory(directory.toFile());
+        Map<String, String> environment = shell.environment();
+        environment.merge("PATH", release.resolve("bin").toString(), (path, own) -> own + ":" + path);
+        environment.put("ROLLCALL_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
+        return shell.redirectErrorStream(true);
+    }
+
+    private String run(Path release, String script) {
+        TestProcess run = TestProcess.start(shell(release, folder, script), line -> {});
+        assertThat(run.awaitEnd(Duration.ofMinutes(2))).as(run.output()).isZero();
+        return run.output();
+    }
+
+    /** Returns a block of a guide, with the addresses of this test. */
+    private String block(Guide guide, String name) {
+        return SecurityGuideIT.placed(String.join("\n", guide.block(name).lines()) + "\n", ports);
+    }
+
+    private SecuredNode node(int index, HttpClient client, String credentials) {
+        return new SecuredNode("https://127.0.0.1:" + ports.get(index), client, credentials);
+    }
+
+    /** Causes events of all kinds that the dashboard shows. */
+    private static void use(SecuredNode node, SecuredNode stranger) {
+        FleetInstance instance = FleetInstance.of("fleet-1", Duration.ofSeconds(90));
+        assertThat(instance.register(node)).isEqualTo(204);
+        Awaitility.await().until(() -> instance.renew(node) == 200);
+        assertThat(node.get("/eureka/apps/NONE").status()).isEqualTo(404);
+        assertThat(stranger.get("/eureka/apps").status()).isEqualTo(401);
+    }
+
+    private static List<String> dashboardQueries(Path release) throws IOException {
+        JsonNode dashboard = JsonText.read(Files.readString(release.resolve("deploy/grafana-dashboard.json")));
+        return dashboard.findValuesAsText("expr").stream()
+                .map(query -> query.replace("$instance", ".*").replace("$__rate_interval", "1m"))
+                .toList();
+    }
+
+    /** Returns the first commands of the section of the runbook that an alert names, for secured nodes. */
+    private static String commands(JsonNode alert) throws IOException {
+        String[] section = alert.at("/annotations/runbook").asText().split("#", 2);
+        String page = Files.readString(DOCS.resolveSibling(section[0]));
+        int heading = page.toLowerCase(Locale.ROOT).replace(' ', '-').indexOf("\n##-" + section[1] + "\n");
+        String[] parts = page.substring(heading).split("```\n", 3);
+        return parts[1].replace("\n", " --credentials-file ops --trusted-file cluster/clients/trusted.pem\n");
+    }
+
+    @Test
+    void an_alert_after_the_death_of_a_node_leads_to_the_cause() throws IOException {
+        Path release = unpack();
+        String version = release.getFileName().toString().replace("rollcall-", "");
+        assertThat(run(release, "rollcall --version")).startsWith("rollcall " + version + ",");
+        assertThat(JsonText.read(Files.readString(release.resolve("sbom.cdx.json")))
+                        .at("/metadata/component/version")
+                        .asText())
+                .isEqualTo(version);
+
+        String ops = SecurityGuideIT.secrets(run(release, block(SecurityGuideIT.GUIDE, "init-cluster")))
+                .get(0);
+        Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
+        run(release, block(METRICS, "prometheus-secret"));
+        for (String name : NAMES) {
+            Path own = folder.resolve("cluster").resolve(name);
+            nodes.add(TestProcess.start(shell(release, own, "exec rollcall --config rollcall.yaml"), line -> {}));
+        }
+        HttpClient client = SecuredNode.trusting(folder.resolve("cluster/clients"));
+        for (int i = 0; i < NAMES.size(); i++) {
+            Awaitility.await().atMost(PATIENCE).until(node(i, client, "")::isReady);
+        }
+
+        Files.writeString(
+                folder.resolve("prometheus.yml"), FASTER + block(METRICS, "scrape") + block(METRICS, "scrape-secured"));
+        Files.copy(folder.resolve("cluster/clients/trusted.pem"), folder.resolve("trusted.pem"));
+        Files.copy(release.resolve("deploy/prometheus-rules.yml"), folder.resolve("prometheus-rules.yml"));
+        try (PrometheusProcess prometheus = PrometheusProcess.start(folder)) {
+            Eventually.until(() -> prometheus.query("registry_ready == 1").size() == 3);
+            use(node(0, client, "ops:" + ops), node(0, client, ""));
+            for (String query : dashboardQueries(release)) {
+                Eventually.asserted(
+                        () -> assertThat(prometheus.query(query)).as(query).isNotEmpty());
+            }
+
+            nodes.get(2).kill();
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .until(() -> prometheus.firing("RollcallDown").isPresent());
+            String commands = commands(prometheus.firing("RollcallDown").orElseThrow());
+            String all = "NODES=https://127.0.0.1:" + ports.get(0) + ",https://127.0.0.1:" + ports.get(1) + "\n";
+            assertThat(run(release, all + commands)).containsPattern("127.0.0.1:" + ports.get(2) + " +c +down");
+        }
+    }
+}

@@ -1,0 +1,265 @@
+package io.rollcall.server.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.traffic.ShowsInstances;
+import io.rollcall.server.process.traffic.Traffic;
+import io.rollcall.server.process.traffic.Watch;
+import io.rollcall.testkit.Eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of the migration guide against real Spring Cloud Eureka servers and Rollcall nodes, with a fleet of
+ * live clients. Each step is done, reversed as the guide describes, and done again.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("system")
+class MigrationGuideIT {
+    private static final Guide GUIDE = new Guide(Path.of("..", "docs", "migration.md"));
+    private static final TreeSet<String> DONE = new TreeSet<>();
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    /** The machines of one test, its clients, and the check that no client is missing. */
+    private final class Migration implements AutoCloseable {
+        private final GuideMachines machines = new GuideMachines(folder, this::deployClients);
+        private final Traffic fleet;
+        private final Watch watch = new Watch(List.of(), Set.of());
+
+        Migration(List<String> old) {
+            for (String machine : old) {
+                List<String> others = old.stream()
+                        .filter(other -> old.size() == 1 || !other.equals(machine))
+                        .map(machines::serviceUrl)
+                        .toList();
+                machines.startOld(machine, String.join(",", others));
+            }
+            fleet = new Traffic(
+                    50, Migration::client, old.stream().map(this::at).toList(), old.size());
+            old.forEach(this::awaitFleet);
+        }
+
+        private static FleetInstance client(int number) {
+            return FleetInstance.of("fleet-" + number, Duration.ofSeconds(15));
+        }
+
+        private void deployClients(List<String> serviceUrls) {
+            fleet.move(serviceUrls.stream().map(ShowsInstances::at).toList());
+        }
+
+        private ShowsInstances at(String machine) {
+            return ShowsInstances.at(machines.serviceUrl(machine));
+        }
+
+        void carryOut(String... names) {
+            for (String name : names) {
+                machines.carryOut(GUIDE.block(name));
+            }
+        }
+
+        /** Runs a block that the guide prints for the first node or server at the second one. */
+        void carryOutAtSecond(String name) {
+            Guide.Block block = GUIDE.block(name);
+            String kind = block.machines().get(0).replace("-1", "-");
+            machines.carryOut(block.withNames(Map.of(kind + 1, kind + 2, kind + 2, kind + 1)));
+        }
+
+        /** Runs a block at both nodes or servers, with a check between the two restarts. */
+        void roll(String name, String kind) {
+            carryOut(name);
+            check(kind + "-1", kind + "-2");
+            carryOutAtSecond(name);
+        }
+
+        /** Runs the guide's check on two registries. */
+        void check(String first, String second) {
+            machines.carryOut(
+                    GUIDE.block("check").withNames(Map.of(url("old-1"), url(first), url("new-1"), url(second))));
+        }
+
+        private static String url(String machine) {
+            return "http://" + machine + (machine.startsWith("old") ? ":8761/eureka/" : ":8761");
+        }
+
+        void checkAll() {
+            check("old-1", "old-2");
+            check("old-1", "new-1");
+            check("old-2", "new-2");
+            check("new-1", "new-2");
+        }
+
+        void moveClients() {
+            carryOut("clients-moved");
+            check("new-1", "new-2");
+            check("new-1", "old-1");
+            check("new-2", "old-2");
+        }
+
+        void awaitFleet(String machine) {
+            Eventually.until(
+                    "all clients at " + machine,
+                    () -> at(machine).instances().orElse(Set.of()).containsAll(fleet.ids()));
+        }
+
+        void watch(String machine) {
+            watch.expect(at(machine), fleet.ids());
+        }
+
+        void forget(String machine) {
+            watch.forget(at(machine));
+        }
+
+        /** Sets a client OUT_OF_SERVICE at a registry. */
+        void override(String machine, int client) {
+            assertThat(client(client).setStatus(at(machine), "OUT_OF_SERVICE")).isEqualTo(200);
+        }
+
+        void assertOverridden(String machine, int client) {
+            JsonNode instance = at(machine).instance(client(client));
+            assertThat(instance.path("overriddenStatus").textValue())
+                    .as("at %s: %s", machine, instance)
+                    .isEqualTo("OUT_OF_SERVICE");
+        }
+
+        /** Instances could be listed only because of self-preservation, so check that their renewals arrive. */
+        void awaitNothingHeld(String machine) {
+            Eventually.until(
+                    "nothing is held at " + machine,
+                    () -> !at(machine).read("/api/v1/protection").path("active").asBoolean(true));
+        }
+
+        /** Checks that the watch detects a missing instance. */
+        void assertTheWatchSees(String machine) {
+            watch.expect(at(machine), Set.of("nobody"));
+            Eventually.until("the watch sees that nobody is missing", () -> !watch.losses()
+                    .isEmpty());
+        }
+
+        void assertNobodyLost() {
+            watch.assertNothingLost(machines::outputs);
+        }
+
+        @Override
+        public void close() {
+            DONE.addAll(machines.done());
+            watch.close();
+            fleet.close();
+            machines.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void the_short_migration_and_its_reversal() {
+        try (Migration migration = new Migration(List.of("old-1"))) {
+            migration.carryOut("short-node", "short-import");
+            migration.watch("new-1");
+            migration.carryOut("short-clients");
+            migration.awaitFleet("new-1");
+            migration.carryOut("short-import-back");
+            migration.forget("new-1");
+            migration.carryOut("short-clients-back");
+            migration.awaitFleet("old-1");
+            migration.assertNobodyLost();
+            migration.assertTheWatchSees("new-1");
+        }
+    }
+
+    @Test
+    @Order(2)
+    void each_step_can_be_reversed_and_repeated_and_finally_the_whole_migration_reversed() {
+        try (Migration migration = new Migration(List.of("old-1", "old-2"))) {
+            migration.check("old-1", "old-2");
+            migration.carryOut("rehearse", "secret");
+            assertThat(migration.machines.lastOutput()).contains("A dry run: nothing was changed.");
+
+            migration.carryOut("node");
+            migration.carryOutAtSecond("node");
+            migration.carryOut("nodes-stopped");
+            migration.carryOut("node");
+            migration.carryOutAtSecond("node");
+
+            migration.roll("server-with-nodes", "old");
+            migration.roll("server-without-nodes", "old");
+            migration.roll("server-with-nodes", "old");
+
+            migration.checkAll();
+            migration.awaitNothingHeld("new-1");
+            migration.awaitNothingHeld("new-2");
+            migration.watch("new-1");
+            migration.watch("new-2");
+            migration.override("old-1", 7);
+            migration.override("new-2", 8);
+            migration.checkAll();
+            migration.assertOverridden("new-1", 7);
+            migration.assertOverridden("old-2", 8);
+
+            migration.moveClients();
+            migration.carryOut("clients-back");
+            migration.checkAll();
+            migration.moveClients();
+
+            migration.carryOut("server-stopped");
+            migration.check("new-1", "old-2");
+            migration.carryOut("server-with-nodes");
+            migration.check("new-1", "old-1");
+            migration.carryOut("server-stopped");
+            migration.check("new-1", "old-2");
+
+            migration.carryOutAtSecond("server-stopped");
+            migration.check("new-1", "new-2");
+            migration.carryOutAtSecond("server-with-nodes");
+            migration.check("new-1", "old-2");
+            migration.carryOutAtSecond("server-stopped");
+            migration.check("new-1", "new-2");
+
+            migration.roll("node-alone", "new");
+            migration.check("new-1", "new-2");
+            migration.carryOut("clients-final");
+            migration.awaitFleet("new-1");
+            migration.awaitNothingHeld("new-1");
+            migration.awaitNothingHeld("new-2");
+            migration.assertOverridden("new-2", 7);
+            migration.assertNobodyLost();
+
+            migration.roll("node", "new");
+            migration.carryOut("server-with-nodes");
+            migration.carryOutAtSecond("server-with-nodes");
+            migration.check("new-1", "old-1");
+            migration.check("new-2", "old-2");
+            migration.carryOut("clients-back");
+            migration.awaitFleet("new-1");
+            migration.awaitFleet("old-2");
+            migration.assertNobodyLost();
+            migration.forget("new-1");
+            migration.forget("new-2");
+            migration.carryOut("nodes-stopped");
+            migration.check("old-1", "old-2");
+            migration.awaitFleet("old-1");
+            migration.awaitFleet("old-2");
+            migration.assertOverridden("old-1", 7);
+            migration.assertOverridden("old-2", 8);
+            migration.watch.assertLooks(100, List.of(migration.at("new-1"), migration.at("new-2")));
+        }
+    }
+
+    @Test
+    @Order(3)
+    void every_block_of_the_guide_was_run() {
+        assertThat(DONE).containsExactlyInAnyOrderElementsOf(GUIDE.names());
+    }
+}

@@ -1,0 +1,130 @@
+package io.rollcall.server.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.traffic.SecuredNode;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands of the security page in a shell, as printed except for hosts, ports and secrets. {@code
+ * SecuredMoveIT} runs the steps that secure a running cluster.
+ */
+@Tag("system")
+public class SecurityGuideIT {
+    public static final Guide GUIDE = new Guide(Path.of("..", "docs", "security.md"));
+
+    private static final Pattern HOST = Pattern.compile("10\\.0\\.0\\.([567])(:8761)?");
+    private static final Pattern SECRET = Pattern.compile("(?<![\\w-])[\\w-]{43}(?![\\w-])");
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private final List<Integer> ports = Ports.free(3);
+    private final Set<String> done = new LinkedHashSet<>();
+
+    /** Returns the lines of a block, for nodes on this machine. */
+    private String script(String name) {
+        done.add(name);
+        return placed(String.join("\n", GUIDE.block(name).lines()), ports).replace("&& rollcall", "&& exec rollcall");
+    }
+
+    /** Replaces the hosts of the page by ports of this machine. */
+    public static String placed(String text, List<Integer> ports) {
+        return HOST.matcher(text.replace("registry.example.org,", "").replace("registry.example.org", "10.0.0.5"))
+                .replaceAll(host -> "127.0.0.1:" + ports.get(Integer.parseInt(host.group(1)) - 5));
+    }
+
+    private ProcessBuilder shell(String name) {
+        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script(name)).directory(folder.toFile());
+        shell.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
+        return shell.redirectErrorStream(true);
+    }
+
+    private String run(String name) {
+        TestProcess run = TestProcess.start(shell(name), line -> {});
+        int status = run.awaitEnd(Duration.ofMinutes(2));
+        assertThat(status).as("block %s:\n%s", name, run.output()).isZero();
+        return run.output();
+    }
+
+    public static List<String> secrets(String output) {
+        return SECRET.matcher(output).results().map(MatchResult::group).toList();
+    }
+
+    private SecuredNode node(String credentials) {
+        return new SecuredNode(
+                "https://127.0.0.1:" + ports.get(0),
+                SecuredNode.trusting(folder.resolve("secured/clients")),
+                credentials);
+    }
+
+    @Test
+    void the_commands_of_the_page_work_one_after_the_other() throws IOException {
+        RollcallProcess.install(folder);
+        List<String> first = secrets(run("init"));
+        String ops = first.get(0);
+        String clients = first.get(1);
+        try (TestProcess node = TestProcess.start(shell("start"), line -> {})) {
+            Eventually.until("the node is ready", () -> node("").isReady());
+            assertThat(run("ready")).contains("UP");
+            assertThat(node("").get("/eureka/apps").status()).isEqualTo(401);
+            assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
+
+            assertThat(run("access")).contains("orders      register=ORDERS*", "Removed 1 of 1");
+
+            Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
+            assertThat(run("operate")).contains("\"state\"");
+
+            String second = secrets(run("second-secret")).get(0);
+            Eventually.until(() -> node("clients:" + second).get("/eureka/apps").status() == 200);
+            assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
+            run("old-secret");
+            Eventually.until(
+                    () -> node("clients:" + clients).get("/eureka/apps").status() == 401);
+            assertThat(node("clients:" + second).get("/eureka/apps").status()).isEqualTo(200);
+
+            run("renew");
+            Path renewed = folder.resolve("secured/a/certificate.pem");
+            Eventually.until("the node uses the new certificate", () -> shows(renewed));
+            assertThat(node.stop()).isZero();
+        }
+        run("init-cluster");
+        assertThat(folder.resolve("cluster/c/raft-key.pem")).exists();
+
+        done.addAll(List.of("step-2", "step-3", "step-4"));
+        assertThat(done).containsExactlyInAnyOrderElementsOf(GUIDE.names());
+    }
+
+    /** Whether the node's certificate is the one in the file. */
+    private boolean shows(Path file) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(node("").url() + "/health/ready"))
+                .build();
+        SSLSession session = node("").client()
+                .send(request, HttpResponse.BodyHandlers.discarding())
+                .sslSession()
+                .orElseThrow();
+        String shown = Base64.getMimeEncoder(64, new byte[] {'\n'})
+                .encodeToString(session.getPeerCertificates()[0].getEncoded());
+        return Files.readString(file).contains(shown);
+    }
+}

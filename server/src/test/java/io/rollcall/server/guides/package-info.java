@@ -1,0 +1,5 @@
+/** Runs the commands that the documentation prints. */
+@NullMarked
+package io.rollcall.server.guides;
+
+import org.jspecify.annotations.NullMarked;

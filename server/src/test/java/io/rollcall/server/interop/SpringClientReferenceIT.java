@@ -1,7 +1,0 @@
-package io.rollcall.server.interop;
-
-import org.junit.jupiter.api.Tag;
-
-@AgainstEureka
-@Tag("system")
-class SpringClientReferenceIT extends SpringClientContract {}

@@ -1,0 +1,58 @@
+package io.rollcall.server.process.traffic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpTarget;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A server that clients register with and whose list of instances a {@link Watch} checks. */
+public interface ShowsInstances extends HttpTarget {
+    /** The time-out after which a client uses another server. */
+    Duration PATIENCE = Duration.ofSeconds(2);
+
+    /** Returns the server at a service URL. */
+    static ShowsInstances at(String serviceUrl) {
+        return new Site(serviceUrl.replace("/eureka/", ""));
+    }
+
+    /** Whether clients can rely on its list. */
+    default boolean isReady() {
+        return status("GET", "/health/ready", "") == 200;
+    }
+
+    /** Sends a request and returns the status; 0 if there was no answer. */
+    default int status(String method, String path, String body) {
+        return trySend(method, path, body, PATIENCE).status();
+    }
+
+    /** Returns the JSON that the server answers; a missing node if it answers nothing or with an error. */
+    default JsonNode read(String path) {
+        HttpAnswer answer = trySend("GET", path, "", PATIENCE);
+        return answer.isGood() ? answer.json() : MissingNode.getInstance();
+    }
+
+    /** Returns the ids of all listed instances; empty if the server does not answer reads now. */
+    default Optional<Set<String>> instances() {
+        JsonNode list = read("/eureka/apps");
+        return list.isMissingNode()
+                ? Optional.empty()
+                : Optional.of(new TreeSet<>(list.findValuesAsText("instanceId")));
+    }
+
+    /** Returns an instance as the server shows it; a missing node if it does not. */
+    default JsonNode instance(FleetInstance instance) {
+        return read(instance.path()).path("instance");
+    }
+
+    /** Returns the report about the cluster; only Rollcall nodes have one. */
+    default JsonNode cluster() {
+        return read("/api/v1/cluster");
+    }
+
+    /** A server that is known only by its address. */
+    record Site(String url) implements ShowsInstances {}
+}

@@ -1,0 +1,263 @@
+package io.rollcall.server.protocol.peers;
+
+import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.tomakehurst.wiremock.WireMockServer;
+import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.Replica;
+import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.peer.PeerReplicator;
+import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerCodec;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.process.Wiretap;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Instances;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Three nodes: "n", which a test observes; "healthy", an ordinary second node; and "odd", which sends like a node but
+ * answers through WireMock with whatever the test defines.
+ */
+public final class OddCluster implements AutoCloseable {
+    public static final long DIRTY = 1_763_800_000_000L;
+
+    private final Wiretap toNode = new Wiretap(0);
+    private final Wiretap toHealthy = new Wiretap(0);
+    private final Wiretap fromOdd = new Wiretap(0);
+    private final ThreadLoop loop = new ThreadLoop("odd");
+    private final ExecutorService io = Executors.newFixedThreadPool(2);
+    private final PeerReplicator oddReplicator;
+    public final Replica odd;
+    public final SigningPeer signing;
+    public final WireMockServer mock;
+    public final RunningNode node;
+    public final RunningNode healthy;
+
+    /** @param sending wraps the odd node's transport */
+    public OddCluster(Path folder, UnaryOperator<PeerTransport> sending) throws IOException {
+        Path secretFile = Files.writeString(folder.resolve("secret"), Sender.SECRET + "\n");
+        ClusterSecret secret = ClusterSecret.of(Sender.SECRET);
+        odd = new Replica(
+                new NodeId("odd", System.currentTimeMillis()),
+                ReplicaSettings.DEFAULT,
+                InstantSource.system(),
+                System::nanoTime,
+                new DigestKey(3, 4),
+                change -> {});
+        PeerTransport transport = new HttpPeerTransport(
+                new PeerHttpClient(PeerHttpClient.settings(io).build(), io, loop),
+                io,
+                secret,
+                odd::self,
+                new SecureRandom(),
+                HttpPeerTransport.MAX_ANSWER_BYTES);
+        oddReplicator = new PeerReplicator(
+                odd,
+                sending.apply(transport),
+                loop,
+                new SplittableRandom(1),
+                ReplicatorSettings.DEFAULT,
+                query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO));
+        signing = new SigningPeer(secret, oddReplicator::answer);
+        mock = new WireMockServer(
+                wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(signing));
+        mock.start();
+        healthy = start("healthy", secretFile, toNode, toHealthy);
+        node = start("n", secretFile, toHealthy, toNode);
+        fromOdd.leadTo(node.port());
+        oddReplicator.peers(Set.of(Sender.at(fromOdd.port()), Sender.at(healthy.port())));
+        oddReplicator.start();
+        settle();
+    }
+
+    private RunningNode start(String name, Path secretFile, Wiretap other, Wiretap own) {
+        RunningNode started = new RunningNode(
+                "name=" + name,
+                "sync.timeout=2s",
+                "cluster-secret-file=" + secretFile,
+                "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port());
+        own.leadTo(started.port());
+        return started;
+    }
+
+    private boolean isWhole() {
+        return cluster(node).path("mesh").path("whole").asBoolean()
+                && cluster(healthy).path("mesh").path("whole").asBoolean()
+                && odd.isSynced()
+                && cluster(node).path("nodes").findValues("vouchedMillisAgo").stream()
+                                .filter(JsonNode::isNumber)
+                                .count()
+                        >= 2;
+    }
+
+    public static JsonNode cluster(RunningNode of) {
+        return of.json("/api/v1/cluster");
+    }
+
+    /** Returns the counters of node n. */
+    public Map<String, Long> counters() {
+        Map<String, Long> counters = new TreeMap<>();
+        cluster(node)
+                .path("counters")
+                .properties()
+                .forEach(one -> counters.put(one.getKey(), one.getValue().asLong()));
+        return counters;
+    }
+
+    /** Waits until all three nodes are connected and in sync. */
+    public void settle() {
+        Eventually.until("all is well", this::isWhole);
+    }
+
+    /** Returns the bytes exchanged by node n and the healthy node since the last call. */
+    public int bytesOfThePair() {
+        return toNode.heardThere().length()
+                + toNode.heardBack().length()
+                + toHealthy.heardThere().length()
+                + toHealthy.heardBack().length();
+    }
+
+    /** Returns node n's report about its link to the odd node. */
+    public JsonNode oddLink() {
+        for (JsonNode peer : cluster(node).path("peers")) {
+            if (peer.path("address").asText().endsWith(":" + mock.port())) {
+                return peer;
+            }
+        }
+        throw new AssertionError("the odd node is no peer of n");
+    }
+
+    /** Returns the number of failed requests from node n to the odd node. */
+    public long failures(PeerRequest.Kind kind) {
+        return oddLink().path("traffic").path(kind.path()).path("failures").asLong();
+    }
+
+    public static RegisteredInstance instance(String id, long dirty, String said) {
+        Instance instance = Instances.up("SHOP", id)
+                .withLease(new LeaseTerms(30, 90))
+                .withLastDirtyTimestamp(dirty)
+                .withMetadata(Map.of("said", said));
+        return Instances.registered(instance);
+    }
+
+    public static InstanceKey key(String id) {
+        return new InstanceKey("SHOP", id);
+    }
+
+    /** Registers an instance at the odd node, which becomes its home, and waits until node n has it. */
+    public InstanceKey registerAtOdd(String id) {
+        odd.register(instance(id, DIRTY, "first"), RequestOrigin.CLIENT);
+        awaitSaid(node, id, "first");
+        return key(id);
+    }
+
+    public InstanceKey registerAtNode(String id, long dirty, String said) {
+        node.register(instance(id, dirty, said));
+        return key(id);
+    }
+
+    public void renewAtNode(String id) {
+        node.put("/eureka/apps/SHOP/" + id).expect(200);
+    }
+
+    public void awaitSaid(RunningNode at, String id, String said) {
+        Eventually.until(id + " says " + said, () -> said.equals(said(at.instance("SHOP", id))));
+    }
+
+    public static @Nullable String said(@Nullable LiveInstance held) {
+        return held == null ? null : held.encoded().instance().metadata().get("said");
+    }
+
+    public boolean isHome(RunningNode of, String id) {
+        LiveInstance held = of.instance("SHOP", id);
+        return held != null && held.lease().isHome();
+    }
+
+    /** Returns a record of the odd node. */
+    public InstanceRecord oddRecord(String id) {
+        PeerAnswer.Part all = odd.protocol().part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1 << 24);
+        for (RegistryRecord record : all.records()) {
+            if (record instanceof InstanceRecord instance && record.key().equals(key(id))) {
+                return instance;
+            }
+        }
+        throw new AssertionError("the odd node has no " + id);
+    }
+
+    /** Encodes an answer of the odd node. */
+    public byte[] encoded(PeerAnswer answer) {
+        return PeerCodec.encode(odd.self(), 0, answer);
+    }
+
+    /** Drops all further messages from the odd node to node n. */
+    public void muteOdd() {
+        fromOdd.leadTo(0);
+    }
+
+    public void unmuteOdd() {
+        fromOdd.leadTo(node.port());
+    }
+
+    /**
+     * Checks that registrations at node n reach the healthy node well before any timeout. It uses the median, because
+     * the machine may pause.
+     */
+    public void assertHealthyStaysFast() {
+        List<Duration> took = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            String id = "fast-" + System.nanoTime();
+            long before = System.nanoTime();
+            registerAtNode(id, DIRTY, "fast");
+            awaitSaid(healthy, id, "fast");
+            took.add(Duration.ofNanos(System.nanoTime() - before));
+        }
+        Collections.sort(took);
+        assertThat(took.get(2)).as("the median of %s", took).isLessThan(Duration.ofMillis(900));
+    }
+
+    @Override
+    public void close() {
+        oddReplicator.finish(Duration.ZERO, left -> {});
+        node.close();
+        healthy.close();
+        mock.stop();
+        loop.close();
+        io.shutdown();
+        toNode.close();
+        toHealthy.close();
+        fromOdd.close();
+    }
+}

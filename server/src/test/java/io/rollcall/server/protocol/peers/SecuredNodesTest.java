@@ -1,0 +1,71 @@
+package io.rollcall.server.protocol.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.Ports;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes with an access file beside other nodes and Eureka servers. */
+@Timeout(120)
+class SecuredNodesTest {
+    @TempDir
+    Path folder = Path.of(".");
+
+    private final Map<String, String> secured = new TreeMap<>();
+
+    @BeforeEach
+    void writeAccessFile() {
+        AccessList list = new AccessList(folder).add("shop", "register=SHOP").add("beside", "eureka");
+        secured.put("access.file", list.path().toString());
+    }
+
+    private static void register(RunningNode node, String... headers) {
+        String instance = new String(EurekaJson.registration(Instances.up("SHOP", "s-1")), StandardCharsets.UTF_8);
+        node.send("POST", "/eureka/apps/SHOP", instance, headers).expect(204);
+    }
+
+    @Test
+    void nodes_of_a_cluster_need_no_line_in_the_file() {
+        secured.put("cluster-secret-file", RollcallProcess.secretFile(folder).toString());
+        int port = Ports.free();
+        Map<String, String> other = new TreeMap<>(secured);
+        secured.putAll(Map.of("name", "a", "port", "" + port, "peers", "http://127.0.0.1:" + port));
+        try (RunningNode a = new RunningNode(secured)) {
+            other.putAll(Map.of("name", "b", "peers", a.url()));
+            try (RunningNode b = new RunningNode(other)) {
+                register(b, "Content-Type", "application/json", "Authorization", AccessList.basic("shop"));
+                Eventually.until(() -> a.instance("SHOP", "s-1") != null);
+            }
+            HttpAnswer refusal = a.send("POST", PeerHeaders.HELLO, "", "Authorization", AccessList.basic("shop"));
+            assertThat(refusal.status()).isEqualTo(401);
+            assertThat(refusal.json().path("title").asText()).isEqualTo("Not a peer");
+        }
+    }
+
+    @Test
+    void a_eureka_server_replicates_with_credentials_in_its_url() {
+        try (RunningNode node = new RunningNode(secured)) {
+            String url = node.serviceUrl().replace("//", "//beside:" + AccessList.secret("beside") + "@");
+            // To the secured node, this one is a Eureka server.
+            try (RunningNode beside = new RunningNode("eureka-peers=" + url, "eureka-peers-delay=20ms")) {
+                register(beside, "Content-Type", "application/json");
+                Eventually.until(() -> node.instance("SHOP", "s-1") != null);
+                assertThat(node.get("/eureka/apps").status()).isEqualTo(401);
+            }
+        }
+    }
+}

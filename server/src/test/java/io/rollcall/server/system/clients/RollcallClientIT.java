@@ -1,0 +1,6 @@
+package io.rollcall.server.system.clients;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("system")
+class RollcallClientIT extends RollcallClientContract {}

@@ -1,0 +1,38 @@
+package io.rollcall.server.system.clients;
+
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.ServerProcess;
+import io.rollcall.server.process.SpringEurekaServer;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** Starts a server for each test class, passes it to the tests as an argument, and closes it after them. */
+public final class ServerOfClass implements ParameterResolver {
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == ServerProcess.class;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        ExtensionContext ofClass = context;
+        while (ofClass.getTestMethod().isPresent()) {
+            ofClass = ofClass.getParent().orElseThrow();
+        }
+        Class<?> tests = context.getRequiredTestClass();
+        return ofClass.getStore(Namespace.create(ServerOfClass.class))
+                .getOrComputeIfAbsent(tests, unused -> start(tests), ServerProcess.class);
+    }
+
+    private static ServerProcess start(Class<?> tests) {
+        if (tests.isAnnotationPresent(AgainstEureka.class)) {
+            return SpringEurekaServer.start();
+        }
+        return tests.isAnnotationPresent(AgainstSecuredNode.class)
+                ? RollcallProcess.start(SecuredSetup.create())
+                : RollcallProcess.start();
+    }
+}

@@ -1,0 +1,138 @@
+package io.rollcall.server.system.clients.other;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.process.ServerProcess;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.awaitility.Awaitility;
+
+/**
+ * A Node.js process that runs {@code eureka-js-client} and prints its events line by line. {@code npm ci} installs the
+ * package from its lock file below {@code target}.
+ */
+final class NpmClient implements AutoCloseable {
+    private static final Path SOURCES = Path.of("src", "test", "resources", "npm");
+    private static final Path INSTALLED = Path.of("target", "npm");
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final List<JsonNode> told = new CopyOnWriteArrayList<>();
+    private final TestProcess process;
+
+    private NpmClient(ProcessBuilder program) {
+        process = TestProcess.start(program, this::read);
+    }
+
+    /** Installs the package. Skips the tests if there is no Node.js. */
+    static void install() {
+        try {
+            Files.createDirectories(INSTALLED);
+            for (String file : List.of("package.json", "package-lock.json", "client.js")) {
+                Files.copy(SOURCES.resolve(file), INSTALLED.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        for (String program : List.of("node", "npm")) {
+            assumeTrue(exists(program), program + " is not on the PATH, so the npm client is not met");
+        }
+        TestProcess npm = run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
+        if (npm.awaitEnd(Duration.ofMinutes(3)) != 0) {
+            throw new IllegalStateException("npm ci failed; does this machine reach npm?\n" + npm.output());
+        }
+    }
+
+    private static TestProcess run(String... command) {
+        return TestProcess.start(
+                new ProcessBuilder(command).directory(INSTALLED.toFile()).redirectErrorStream(true), line -> {});
+    }
+
+    private static boolean exists(String program) {
+        try {
+            return run(program, "--version").awaitEnd(PATIENCE) == 0;
+        } catch (UncheckedIOException missing) {
+            return false;
+        }
+    }
+
+    /**
+     * Starts an application and waits until its client has registered and read the registry.
+     *
+     * @param fetches how it updates its list: {@code full} or {@code delta}
+     */
+    static NpmClient start(ServerProcess server, String app, String id, String fetches) {
+        ProcessBuilder program = new ProcessBuilder("node", "client.js", server.serviceUrl(), app, id, fetches)
+                .directory(INSTALLED.toFile())
+                .redirectError(INSTALLED.resolve(id + ".log").toFile());
+        server.setup().ifPresent(setup -> program.environment()
+                .put("NODE_EXTRA_CA_CERTS", setup.trusted().toString()));
+        NpmClient client = new NpmClient(program);
+        client.awaitTold("started", 1);
+        return client;
+    }
+
+    private void read(String line) {
+        try {
+            told.add(JSON.readTree(line));
+        } catch (JsonProcessingException broken) {
+            throw new IllegalStateException(line, broken);
+        }
+    }
+
+    /** Returns how often the client has reported an event. */
+    long told(String what) {
+        return told.stream()
+                .filter(line -> line.path("what").asText().equals(what))
+                .count();
+    }
+
+    void awaitTold(String what, long times) {
+        Awaitility.await(what + " in " + told).atMost(PATIENCE).until(() -> told(what) >= times);
+    }
+
+    /** Returns the ids of the instances that the client would call for an application. */
+    List<String> instancesOf(String app) {
+        return ask("app", app);
+    }
+
+    /** Returns the ids of the instances that the client would call for a virtual address. */
+    List<String> instancesAt(String vip) {
+        return ask("vip", vip);
+    }
+
+    private List<String> ask(String what, String name) {
+        long before = told(what);
+        process.say(what + " " + name);
+        awaitTold(what, before + 1);
+        JsonNode answer = told.stream()
+                .filter(line -> line.path("what").asText().equals(what))
+                .reduce((first, last) -> last)
+                .orElseThrow();
+        List<String> ids = new ArrayList<>();
+        answer.path("ids").forEach(id -> ids.add(id.asText()));
+        return ids;
+    }
+
+    /** Stops the application regularly and returns its exit status. */
+    int stop() {
+        process.say("stop");
+        return process.awaitEnd(PATIENCE);
+    }
+
+    @Override
+    public void close() {
+        process.kill();
+    }
+}

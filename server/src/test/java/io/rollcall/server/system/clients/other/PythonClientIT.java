@@ -1,0 +1,6 @@
+package io.rollcall.server.system.clients.other;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("system")
+class PythonClientIT extends PythonClientContract {}

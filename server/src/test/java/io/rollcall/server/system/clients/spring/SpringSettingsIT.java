@@ -1,0 +1,79 @@
+package io.rollcall.server.system.clients.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.system.clients.InstanceShapes;
+import io.rollcall.testkit.Eventually;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+
+/** The Spring settings of docs/eureka-clients.md do what that page says. */
+@Tag("system")
+class SpringSettingsIT {
+    @ParameterizedTest
+    @CsvSource({"false,rest-template-timeout", "true,restclient.timeout"})
+    void an_application_with_short_time_outs_leaves_a_node_that_hangs(boolean restClient, String timeouts)
+            throws Exception {
+        try (RollcallProcess one = RollcallProcess.start();
+                RollcallProcess other = RollcallProcess.start();
+                SpringClient application = SpringClient.withDefaults(
+                        one.serviceUrl() + "," + other.serviceUrl(),
+                        "moves",
+                        List.of(
+                                "eureka.instance.lease-renewal-interval-in-seconds=5",
+                                "eureka.client.registry-fetch-interval-seconds=5",
+                                "eureka.client.restclient.enabled=" + restClient,
+                                "eureka.client." + timeouts + ".connect-timeout=2000",
+                                "eureka.client." + timeouts + ".connect-request-timeout=2000",
+                                "eureka.client." + timeouts + ".socket-timeout=2000"))) {
+            // The nodes do not know each other. The application registers again where it renews now.
+            Eventually.until(() -> shows(one) || shows(other));
+            Stream.of(one, other).forEach(node -> node.delete("apps/MOVES/moves-1"));
+            Eventually.until(() -> shows(one) || shows(other));
+            RollcallProcess home = shows(one) ? one : other;
+            RollcallProcess next = home == one ? other : one;
+
+            home.process().signal("STOP");
+            try {
+                // With the default time-outs this takes minutes.
+                Eventually.until(() -> shows(next));
+            } finally {
+                home.process().signal("CONT");
+            }
+            assertThat(application.context.isActive()).isTrue();
+        }
+    }
+
+    @Test
+    void only_without_its_cache_the_load_balancer_drops_an_instance_with_the_next_poll() {
+        String poll = "eureka.client.registry-fetch-interval-seconds=1";
+        try (RollcallProcess node = RollcallProcess.start();
+                SpringClient cached = SpringClient.withDefaults(node.serviceUrl(), "cached", List.of(poll));
+                SpringClient direct = SpringClient.withDefaults(
+                        node.serviceUrl(), "direct", List.of(poll, "spring.cloud.loadbalancer.cache.enabled=false"))) {
+            InstanceShapes.register(node, "ORDERS", "o-1");
+            Eventually.until(() -> chosen(direct) != null && chosen(cached) != null);
+
+            node.delete("apps/ORDERS/o-1");
+
+            Eventually.until(() -> chosen(direct) == null);
+            assertThat(chosen(cached)).as("kept for 35 s").isNotNull();
+        }
+    }
+
+    private static @Nullable ServiceInstance chosen(SpringClient application) {
+        return application.context.getBean(LoadBalancerClient.class).choose("orders");
+    }
+
+    private static boolean shows(RollcallProcess node) {
+        return node.get("apps/MOVES").status() == 200;
+    }
+}

@@ -1,0 +1,190 @@
+package io.rollcall.server.system.eureka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.traffic.Traffic;
+import io.rollcall.server.process.traffic.Watch;
+import io.rollcall.testkit.Eventually;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two real Spring Cloud Eureka servers and two Rollcall nodes: a change at any member reaches all others. */
+@Tag("system")
+class MixedClusterIT {
+    private static final Duration LONG_LEASE = Duration.ofSeconds(90);
+    private static final Duration LEASE = Duration.ofSeconds(6);
+
+    @AutoClose
+    private static MixedCluster cluster;
+
+    /** The member that a client uses, in the order of {@link MixedCluster#all}. */
+    private enum Side {
+        SPRING_1(0),
+        SPRING_2(1),
+        OURS_3(2),
+        OURS_4(3);
+
+        private final int place;
+
+        Side(int place) {
+            this.place = place;
+        }
+
+        MixedMember member() {
+            return cluster.all.get(place);
+        }
+
+        MixedMember otherMake() {
+            return cluster.all.get((place + 2) % 4);
+        }
+
+        FleetInstance instance(String what, Duration lease) {
+            return FleetInstance.of(what + "-at-" + member(), lease);
+        }
+    }
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        cluster = new MixedCluster(folder);
+        cluster.startAll();
+    }
+
+    private static void register(FleetInstance instance, MixedMember at) {
+        assertThat(instance.register(at)).isEqualTo(204);
+        awaitStatus(instance, "UP");
+    }
+
+    private static void awaitStatus(FleetInstance instance, String status) {
+        cluster.awaitEverywhere(instance, status::equals);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_registration_and_a_cancel_at_one_member_reach_all_others(Side side) {
+        FleetInstance instance = side.instance("comes", LONG_LEASE);
+
+        register(instance, side.member());
+        assertThat(instance.cancel(side.member())).isEqualTo(200);
+        awaitStatus(instance, "absent");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_instance_can_be_cancelled_at_a_member_of_the_other_kind(Side side) {
+        FleetInstance instance = side.instance("moves", LONG_LEASE);
+
+        register(instance, side.member());
+        assertThat(instance.cancel(side.otherMake())).isEqualTo(200);
+        awaitStatus(instance, "absent");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void setting_and_removing_an_override_reaches_all_members(Side side) {
+        FleetInstance instance = side.instance("overridden", LONG_LEASE);
+        register(instance, side.otherMake());
+
+        assertThat(instance.setStatus(side.member(), "OUT_OF_SERVICE")).isEqualTo(200);
+        awaitStatus(instance, "OUT_OF_SERVICE");
+        assertThat(instance.renew(side.otherMake())).isEqualTo(200);
+        awaitStatus(instance, "OUT_OF_SERVICE");
+
+        assertThat(instance.removeStatus(side.member(), "UP")).isEqualTo(200);
+        awaitStatus(instance, "UP");
+        assertThat(instance.renew(side.otherMake())).isEqualTo(200);
+        awaitStatus(instance, "UP");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void changed_metadata_reaches_all_members(Side side) {
+        FleetInstance instance = side.instance("changed", LONG_LEASE);
+        register(instance, side.member());
+
+        assertThat(instance.putMetadata(side.member(), "colour", "blue")).isEqualTo(200);
+
+        Eventually.asserted(() -> {
+            for (MixedMember member : cluster.all) {
+                assertThat(member.instance(instance).at("/metadata/colour").asText())
+                        .as("at %s", member)
+                        .isEqualTo("blue");
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_client_that_restarts_quickly_ends_registered(Side side) {
+        FleetInstance before = side.instance("restarts", LONG_LEASE);
+        register(before, side.member());
+
+        FleetInstance after = before.changed("after the restart");
+        assertThat(before.cancel(side.member())).isEqualTo(200);
+        assertThat(after.register(side.member())).isEqualTo(204);
+
+        // A Spring server then sends Register before Cancel. The client's next heartbeat repairs this.
+        Eventually.asserted(() -> {
+            assertThat(after.renew(side.member())).isEqualTo(200);
+            for (MixedMember member : cluster.all) {
+                assertThat(member.instance(after).path("lastDirtyTimestamp").asLong())
+                        .as("at %s", member)
+                        .isEqualTo(after.dirty());
+            }
+        });
+    }
+
+    @Test
+    void clients_that_each_renew_at_one_member_are_evicted_nowhere() {
+        Set<String> ids = new LinkedHashSet<>();
+        List<Traffic> crowds = new ArrayList<>();
+        try {
+            for (Side side : Side.values()) {
+                Traffic crowd = new Traffic(
+                        5, i -> FleetInstance.of("steady-at-" + side + "-" + i, LEASE), List.of(side.member()), 1);
+                crowds.add(crowd);
+                ids.addAll(crowd.ids());
+            }
+            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, ids));
+            try (Watch watch = new Watch(cluster.all, ids)) {
+                Eventually.pass(LEASE.multipliedBy(4));
+                watch.assertNothingLost(cluster::output);
+                watch.assertLooks(20, cluster.all);
+            }
+            assertThat(crowds)
+                    .allSatisfy(crowd -> assertThat(crowd.registrations()).isEqualTo(5));
+        } finally {
+            crowds.forEach(Traffic::close);
+        }
+    }
+
+    @Test
+    void no_client_is_missing_while_each_member_is_killed_and_restarted() {
+        try (Traffic crowd = Traffic.of(20, LEASE, cluster.all)) {
+            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, crowd.ids()));
+            for (MixedMember member : cluster.all) {
+                try (Watch watch = new Watch(cluster.all, crowd.ids())) {
+                    member.kill();
+                    // Longer than any lease; a Spring server doubles them.
+                    Eventually.pass(LEASE.multipliedBy(2).plusSeconds(3));
+                    member.start();
+                    MixedCluster.awaitComplete(member, crowd.ids());
+                    Eventually.pass(LEASE);
+                    watch.assertNothingLost(cluster::output);
+                }
+            }
+            assertThat(crowd.moves()).isPositive();
+        }
+    }
+}

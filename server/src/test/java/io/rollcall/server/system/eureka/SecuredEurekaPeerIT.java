@@ -1,0 +1,49 @@
+package io.rollcall.server.system.eureka;
+
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.ServerProcess;
+import io.rollcall.server.process.SpringEurekaServer;
+import io.rollcall.server.system.clients.InstanceShapes;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real Eureka server and a secured node replicate to each other. */
+@Tag("system")
+class SecuredEurekaPeerIT {
+    @Test
+    void changes_at_either_side_reach_the_other(@TempDir Path folder) {
+        SecuredSetup setup = SecuredSetup.create(folder);
+        String credentials =
+                SecuredSetup.addName("eureka-1", "eureka", setup.nodeFolder().resolve("access"));
+        // The server ignores a peer with its own host name.
+        int port = Ports.freeAt("127.0.0.2");
+        try (RollcallProcess node = RollcallProcess.start(setup, "eureka-peers=http://127.0.0.2:" + port + "/eureka/");
+                ServerProcess eureka = SpringEurekaServer.startAt(
+                        "127.0.0.2",
+                        port,
+                        List.of(setup.serviceUrl(credentials)),
+                        "-Djavax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
+                        "-Djavax.net.ssl.trustStorePassword=rollcall")) {
+            changesReach(eureka, node, "FROM-EUREKA");
+            changesReach(node, eureka, "FROM-NODE");
+        }
+    }
+
+    private static void changesReach(ServerProcess changed, ServerProcess other, String app) {
+        String path = "apps/" + app + "/i-1";
+        Eventually.until("replication of " + app, () -> {
+            InstanceShapes.register(changed, app, "i-1");
+            return other.get(path).status() == 200;
+        });
+        changed.put(path + "/status?value=OUT_OF_SERVICE").expect(200);
+        Eventually.until(() -> other.json(path).at("/instance/status").asText().equals("OUT_OF_SERVICE"));
+        changed.delete(path).expect(200);
+        Eventually.until(() -> other.get(path).status() == 404);
+    }
+}

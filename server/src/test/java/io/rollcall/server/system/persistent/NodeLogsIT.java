@@ -1,0 +1,95 @@
+package io.rollcall.server.system.persistent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.process.ClusterNode;
+import io.rollcall.server.process.PersistentCluster;
+import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The logs of three nodes that start, restart one after the other, replace a member and stop. They have no error and no
+ * stack trace, and each warning says what to do: a busy machine causes some. {@code mvn verify -pl server -am
+ * -Ppersistent}.
+ */
+@Tag("system")
+class NodeLogsIT {
+    /** What a node prints for the person who started it, and the test kit when the process ends. */
+    private static final Pattern OTHERS = Pattern.compile(
+            "Rollcall page: .*|Eureka clients: .*|Data directory: .*|Node . of a cluster.*|\\(the output ends: .*");
+
+    private static final Pattern LINE = Pattern.compile("\\S+Z (INFO |WARN ) \\w+ - (.+)");
+    private static final Pattern ADVICE = Pattern.compile("chmod 600|If this happens often, give|check that|check it"
+            + "|Do most members run|look at|clients register again|It will copy them later");
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private final List<String> lines = new ArrayList<>();
+
+    @Test
+    void regular_operation_logs_nothing_that_alarms_without_need() throws IOException {
+        Path settings = Files.writeString(folder.resolve("rollcall.yaml"), "log.format: text\n");
+        try (PersistentCluster cluster = PersistentCluster.started(folder, "--config", settings.toString())) {
+            new LedgerEntry("entry", 1).awaitPut(cluster.node("a"));
+            Files.writeString(settings, "log.format: json\n");
+            for (ClusterNode node : cluster.nodes) {
+                stop(node);
+                node.start();
+                node.awaitReady();
+            }
+            assertThat(lines).hasSizeGreaterThan(10).allSatisfy(NodeLogsIT::assertCalmText);
+
+            lines.clear();
+            replaceMember(cluster);
+            cluster.nodes.forEach(this::stop);
+            assertThat(lines).hasSizeGreaterThan(10).allSatisfy(NodeLogsIT::assertCalmJson);
+        }
+    }
+
+    private void replaceMember(PersistentCluster cluster) {
+        ClusterNode a = cluster.node("a");
+        ClusterNode c = cluster.node("c");
+        a.operate("remove", "c");
+        stop(c);
+        ClusterNode d = cluster.replace(c, "d");
+        d.start();
+        d.awaitListening();
+        Eventually.until(() -> d.raft().path("state").asText().equals("JOINING"));
+        a.operate("add", cluster.member("d"));
+        d.awaitReady();
+    }
+
+    /** Stops a node, and keeps what it printed since its start. */
+    private void stop(ClusterNode node) {
+        assertThat(node.stop()).as(node::output).isZero();
+        node.output().lines().filter(line -> !OTHERS.matcher(line).matches()).forEach(lines::add);
+    }
+
+    private static void assertCalmText(String line) {
+        assertThat(line).matches(LINE);
+        if (line.contains(" WARN ")) {
+            assertThat(line).containsPattern(ADVICE);
+        }
+    }
+
+    private static void assertCalmJson(String line) {
+        JsonNode event = JsonText.read(line);
+        assertThat(event.path("level").asText()).isIn("INFO", "WARN");
+        assertThat(event.has("exception")).as(line).isFalse();
+        if (event.path("level").asText().equals("WARN")) {
+            assertThat(event.path("message").asText()).containsPattern(ADVICE);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.rollcall.server.system.persistent;
+
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A disk of a few MiB in memory that a test can fill or make read-only. Requires root on Linux. */
+final class SmallDisk implements AutoCloseable {
+    private final Path mounted;
+
+    SmallDisk(Path mounted, int mebibytes) {
+        this.mounted = mounted;
+        try {
+            Files.createDirectories(mounted);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mounted.toString());
+    }
+
+    /** The reason why this machine cannot create such a disk; empty if it can. */
+    static Optional<String> missing(Path folder) {
+        try (SmallDisk disk = new SmallDisk(folder.resolve("try"), 1)) {
+            return Files.isDirectory(disk.path()) ? Optional.empty() : Optional.of("it is not there");
+        } catch (IllegalStateException | UncheckedIOException no) {
+            return Optional.of("it takes root, and a system that lets it mount: " + no.getMessage());
+        }
+    }
+
+    private static void run(String... command) {
+        TestProcess.run(Duration.ofSeconds(30), List.of(command));
+    }
+
+    Path path() {
+        return mounted;
+    }
+
+    private Path filler() {
+        return mounted.resolve("filler");
+    }
+
+    /** Fills the disk until only {@code leftBytes} are free. */
+    void fill(long leftBytes) {
+        byte[] block = new byte[65_536];
+        try (OutputStream out = Files.newOutputStream(filler())) {
+            while (mounted.toFile().getUsableSpace() > leftBytes) {
+                out.write(
+                        block, 0, (int) Math.min(block.length, mounted.toFile().getUsableSpace() - leftBytes));
+            }
+        } catch (IOException full) {
+            if (leftBytes > 0) {
+                throw new UncheckedIOException(full);
+            }
+        }
+    }
+
+    /** Deletes the filler, so that there is free space again. */
+    void clear() {
+        try {
+            Files.deleteIfExists(filler());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Makes the disk read-only or writable. This fails while a process has a file open for writing. */
+    void remount(String how) {
+        run("mount", "-o", "remount," + how, mounted.toString());
+    }
+
+    @Override
+    public void close() {
+        run("umount", "-l", mounted.toString());
+    }
+}
