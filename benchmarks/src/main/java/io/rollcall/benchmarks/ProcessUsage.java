@@ -32,34 +32,9 @@ public record ProcessUsage(long pid) {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * 1_000 / TICKS_A_SECOND;
     }
 
-    /** Processor time by thread name without its number: shows the shares of compilers, garbage collection and work. */
-    public Map<String, Long> cpuMillisByThread() throws IOException {
-        Map<String, Long> millis = byThread(ProcessUsage::cpuMillis);
-        millis.values().removeIf(each -> each < 100);
-        return millis;
-    }
 
-    /** Number of threads by name without its number. */
-    public Map<String, Long> threadsByName() throws IOException {
-        return byThread(stat -> 1);
-    }
 
-    private Map<String, Long> byThread(ToLongFunction<String> value) throws IOException {
-        Map<String, Long> sums = new TreeMap<>();
-        try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
-            for (Path task : tasks.toList()) {
-                String stat = Files.readString(task.resolve("stat"));
-                String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-                sums.merge(name.replaceAll("[-#(]?[0-9]+\\)?$", ""), value.applyAsLong(stat), Long::sum);
-            }
-        }
-        return sums;
-    }
 
-    public long residentBytes() {
-        String resident = read("status").replaceAll("(?s).*VmRSS:\\s*(\\d+) kB.*", "$1");
-        return Long.parseLong(resident) * 1_024;
-    }
 
     private String read(String file) {
         try {

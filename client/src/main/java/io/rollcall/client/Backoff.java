@@ -18,18 +18,5 @@ public record Backoff(Duration first, Duration most) {
         }
     }
 
-    /** Limits all delays to {@code limit}, which must be more than zero. */
-    Backoff atMost(Duration limit) {
-        return most.compareTo(limit) <= 0 ? this : new Backoff(first.compareTo(limit) < 0 ? first : limit, limit);
-    }
 
-    /** The delay after {@code failures} consecutive failures: random, between half and all of the doubled one. */
-    Duration after(int failures, RandomGenerator random) {
-        Duration doubled = first;
-        for (int i = 1; i < failures && doubled.compareTo(most) < 0; i++) {
-            doubled = doubled.multipliedBy(2);
-        }
-        long nanos = (doubled.compareTo(most) < 0 ? doubled : most).toNanos();
-        return Duration.ofNanos(nanos / 2 + random.nextLong(nanos / 2 + 1));
-    }
 }

@@ -9,14 +9,23 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.ArrayList;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Collections;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.List;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Map;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.NavigableSet;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Optional;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Set;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.TreeSet;
+import io.rollcall.client.InstanceIndex.Selection;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +46,6 @@ public final class Directory {
     private final InstanceIndex vips;
     private final InstanceIndex secureVips;
 
-    /** @param zone the preferred zone; empty for none */
-    record Selection(boolean onlyUp, String zone) {
-        boolean shows(Instance instance) {
-            return !onlyUp || instance.status() == InstanceStatus.UP;
-        }
-    }
 
     private Directory(
             InstanceTable instances,

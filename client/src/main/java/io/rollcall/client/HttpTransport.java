@@ -84,7 +84,7 @@ record HttpTransport(HttpClient http, Executor executor, Loop loop, ClientSettin
     @Override
     public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
         HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, signals);
-        String url = server.root() + "api/v1/watch" + (since == null ? "" : "?since=" + encode(since));
+        String url = root(server) + "api/v1/watch" + (since == null ? "" : "?since=" + encode(since));
         try {
             // No request timeout: some JDK versions would apply it to the body, which never ends.
             CompletableFuture<HttpResponse<Void>> exchange =
@@ -132,7 +132,7 @@ record HttpTransport(HttpClient http, Executor executor, Loop loop, ClientSettin
             return eureka(server, "apps/" + path(cancel.key())).DELETE();
         }
         if (request instanceof RegistryRequest.Drain drain) {
-            String url = server.root() + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
+            String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
                     + drain.limit().toMillis() + "ms";
             return request(server, url, "application/json").POST(HttpRequest.BodyPublishers.noBody());
         }
@@ -222,5 +222,11 @@ record HttpTransport(HttpClient http, Executor executor, Loop loop, ClientSettin
             case "gzip", "x-gzip" -> new LimitedInputStream(new GZIPInputStream(body, 8_192), maxBodyBytes);
             default -> throw new IOException("unexpected content encoding '" + encoding + "'");
         };
+    }
+
+    /** The root of Rollcall's own API: the base URL without the suffix for the Eureka protocol. */
+    static URI root(ServerAddress server) {
+        // The look-behind keeps the host of http://eureka/.
+        return URI.create(server.base().toString().replaceFirst("(?<!:/)/(eureka/v2|eureka|v2)/$", "/"));
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.client;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,9 +19,9 @@ import java.util.stream.Stream;
  * @param byName finds names in any letter case, and without a copy of the name
  */
 record InstanceIndex(
-        Directory.Selection selection, Function<Instance, Stream<String>> names, SortedMap<String, Candidates> byName) {
+        Selection selection, Function<Instance, Stream<String>> names, SortedMap<String, Candidates> byName) {
 
-    static InstanceIndex empty(Directory.Selection selection, Function<Instance, Stream<String>> names) {
+    static InstanceIndex empty(Selection selection, Function<Instance, Stream<String>> names) {
         return new InstanceIndex(selection, names, new TreeMap<>(String.CASE_INSENSITIVE_ORDER));
     }
 
@@ -54,5 +55,12 @@ record InstanceIndex(
 
     private Stream<Instance> shown(Map<String, RegisteredInstance> application) {
         return application.values().stream().map(RegisteredInstance::instance).filter(selection::shows);
+    }
+
+    /** @param zone the preferred zone; empty for none */
+    record Selection(boolean onlyUp, String zone) {
+        boolean shows(Instance instance) {
+            return !onlyUp || instance.status() == InstanceStatus.UP;
+        }
     }
 }

@@ -31,7 +31,7 @@ final class LocalRegistry {
         listeners = new Listeners(environment.callbacks(), () -> known().directory(), events);
         changes = new Changes(environment.loop(), environment.callbacks(), () -> known().directory(), events);
         cache = new RegistryCache(
-                new Directory.Selection(lookUp.onlyUp(), settings.zone()),
+                new InstanceIndex.Selection(lookUp.onlyUp(), settings.zone()),
                 lookUp.distrust(),
                 environment.loop().nanos(),
                 events,

@@ -50,7 +50,7 @@ final class Poller {
         this.loop = environment.loop();
         this.random = environment.random();
         this.interval = settings.lookUp().interval();
-        this.retry = settings.calls().retry().atMost(interval);
+        this.retry = Delays.atMost(settings.calls().retry(), interval);
         this.events = events;
     }
 
@@ -148,7 +148,7 @@ final class Poller {
 
     private void failed(CompletableFuture<Void> current, RegistryReply reply) {
         failuresInARow++;
-        Duration wait = retry.after(failuresInARow, random);
+        Duration wait = Delays.after(retry, failuresInARow, random);
         events.count(ClientEvent.FAILED_REFRESH);
         // A list is not logged, because it may contain the whole registry.
         String reason = "the list is too short to be accepted yet";

@@ -226,7 +226,7 @@ final class Registrar {
             return;
         }
         failuresInARow++;
-        Duration wait = retry.atMost(interval()).after(failuresInARow, random);
+        Duration wait = Delays.after(Delays.atMost(retry, interval()), failuresInARow, random);
         log.atLevel(Failover.levelOf(failuresInARow))
                 .log("{} {} failed at every server, retrying in {} ms: {}", what, key, wait.toMillis(), reply);
         timer = loop.after(wait, this::step);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class RegistryCache {
     private static final Logger log = LoggerFactory.getLogger(RegistryCache.class);
 
-    private final Directory.Selection selection;
+    private final InstanceIndex.Selection selection;
     private final ClientSettings.Distrust distrust;
     private final RecentPeak peak;
     private final EventCounter events;
@@ -51,7 +51,7 @@ final class RegistryCache {
 
     /** @param whenChanged receives the directories before and after a change, on the loop */
     RegistryCache(
-            Directory.Selection selection,
+            InstanceIndex.Selection selection,
             ClientSettings.Distrust distrust,
             long nowNanos,
             EventCounter events,

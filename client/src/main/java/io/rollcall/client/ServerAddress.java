@@ -82,11 +82,6 @@ public final class ServerAddress {
         return base;
     }
 
-    /** The root of Rollcall's own API: the base URL without the suffix for the Eureka protocol. */
-    URI root() {
-        // The look-behind keeps the host of http://eureka/.
-        return URI.create(base.toString().replaceFirst("(?<!:/)/(eureka/v2|eureka|v2)/$", "/"));
-    }
 
     /** The server's zone; empty if zones are not used. */
     public String zone() {

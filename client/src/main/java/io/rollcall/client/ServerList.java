@@ -70,7 +70,7 @@ final class ServerList {
     Quarantine failed(ServerAddress server, long nowNanos) {
         Quarantine before = quarantines.get(server);
         int failures = before == null ? 1 : before.failures + 1;
-        Duration time = quarantine.after(failures, random);
+        Duration time = Delays.after(quarantine, failures, random);
         Quarantine next = new Quarantine(failures, time, nowNanos + time.toNanos());
         quarantines.put(server, next);
         return next;

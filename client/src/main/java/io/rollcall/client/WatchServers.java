@@ -62,7 +62,7 @@ final class WatchServers {
         Block before = blocks.get(server);
         int failures = before == null ? 1 : before.failures + 1;
         long requested = Math.min(atLeast.toNanos(), RECHECK_INTERVAL.toNanos());
-        long wait = Math.max(retry.after(failures, random).toNanos(), requested);
+        long wait = Math.max(Delays.after(retry, failures, random).toNanos(), requested);
         blocks.put(server, new Block(failures, nowNanos, nowNanos + wait));
         return failures;
     }

@@ -20,7 +20,7 @@ class ChangesTest {
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
     private static final Instance STOCK = up("STOCK", "s-1");
-    private static final Directory EMPTY = Directory.empty(new Directory.Selection(true, ""));
+    private static final Directory EMPTY = Directory.empty(new InstanceIndex.Selection(true, ""));
 
     private final ManualLoop loop = new ManualLoop();
     private final EventCounter events = new EventCounter();
@@ -90,7 +90,7 @@ class ChangesTest {
 
     private void becomes(Instance... instances) {
         Directory before = known;
-        known = Directory.of(full(instances).instances(), new Directory.Selection(true, ""));
+        known = Directory.of(full(instances).instances(), new InstanceIndex.Selection(true, ""));
         loop.execute(() -> changes.changed(before, known));
         loop.settle();
     }
@@ -205,7 +205,7 @@ class ChangesTest {
         request(recorder, Long.MAX_VALUE);
         for (int i = 0; i < 100; i++) {
             Directory before = known;
-            known = Directory.of(full(up("ORDERS", "n-" + i)).instances(), new Directory.Selection(true, ""));
+            known = Directory.of(full(up("ORDERS", "n-" + i)).instances(), new InstanceIndex.Selection(true, ""));
             behind.changed(before, known);
             loop.settle();
         }

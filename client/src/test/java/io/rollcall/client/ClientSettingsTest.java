@@ -26,10 +26,10 @@ class ClientSettingsTest {
     void the_native_api_is_next_to_the_eureka_protocol() {
         for (String url :
                 List.of("http://a:8761/eureka", "http://a:8761/eureka/v2/", "http://a:8761/v2", "http://a:8761")) {
-            assertThat(ServerAddress.parse(url, "").root()).isEqualTo(URI.create("http://a:8761/"));
+            assertThat(HttpTransport.root(ServerAddress.parse(url, ""))).isEqualTo(URI.create("http://a:8761/"));
         }
-        assertThat(ServerAddress.parse("http://eureka/", "").root()).isEqualTo(URI.create("http://eureka/"));
-        assertThat(ServerAddress.parse("http://a/registry/eureka/", "").root())
+        assertThat(HttpTransport.root(ServerAddress.parse("http://eureka/", ""))).isEqualTo(URI.create("http://eureka/"));
+        assertThat(HttpTransport.root(ServerAddress.parse("http://a/registry/eureka/", "")))
                 .isEqualTo(URI.create("http://a/registry/"));
     }
 

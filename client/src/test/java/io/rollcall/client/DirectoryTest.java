@@ -62,7 +62,7 @@ class DirectoryTest {
     @Test
     void an_updated_directory_equals_a_new_one() {
         for (boolean onlyUp : new boolean[] {true, false}) {
-            Directory.Selection selection = new Directory.Selection(onlyUp, "");
+            InstanceIndex.Selection selection = new InstanceIndex.Selection(onlyUp, "");
             Directory directory = Directory.empty(selection);
             for (int i = 0; i < 2_000; i++) {
                 directory = directory.with(updates());
@@ -73,7 +73,7 @@ class DirectoryTest {
 
     @Test
     void the_listed_changes_lead_from_one_directory_to_the_next() {
-        Directory.Selection selection = new Directory.Selection(false, "");
+        InstanceIndex.Selection selection = new InstanceIndex.Selection(false, "");
         Directory before = Directory.empty(selection);
         for (int i = 0; i < 500; i++) {
             Directory after = before.with(updates());
@@ -97,7 +97,7 @@ class DirectoryTest {
 
     @Test
     void kept_instances_are_added_to_the_current_ones() {
-        Directory.Selection selection = new Directory.Selection(true, "");
+        InstanceIndex.Selection selection = new InstanceIndex.Selection(true, "");
         Instance old = up("A", "i-1");
         Directory before = Directory.of(Stream.of(added(old), added(up("A", "i-2"))), selection);
         Instance changed = up("A", "i-2").withLastDirtyTimestamp(9);

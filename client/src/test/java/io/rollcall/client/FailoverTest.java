@@ -98,7 +98,7 @@ class FailoverTest {
             long least = Long.MAX_VALUE;
             long greatest = 0;
             for (int i = 0; i < 200; i++) {
-                long wait = backoff.after(failures, random).toNanos();
+                long wait = Delays.after(backoff, failures, random).toNanos();
                 least = Math.min(least, wait);
                 greatest = Math.max(greatest, wait);
             }

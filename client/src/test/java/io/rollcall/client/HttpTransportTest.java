@@ -185,7 +185,7 @@ class HttpTransportTest {
             answers(packed(recorded.readAllBytes()));
         }
         RegistryReply.Listed listed = (RegistryReply.Listed) send(FETCH);
-        Directory directory = Directory.of(listed.applications().instances(), new Directory.Selection(true, ""));
+        Directory directory = Directory.of(listed.applications().instances(), new InstanceIndex.Selection(true, ""));
         assertThat(directory.size()).isPositive();
         assertThat(directory.appsHashCode()).isEqualTo(listed.applications().appsHashCode());
     }

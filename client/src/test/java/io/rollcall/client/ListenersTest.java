@@ -95,12 +95,12 @@ class ListenersTest {
     @Test
     void a_slow_listener_gets_one_call_for_many_changes() {
         List<Runnable> waiting = new ArrayList<>();
-        Directory[] known = {Directory.of(full(ONE).instances(), new Directory.Selection(true, ""))};
+        Directory[] known = {Directory.of(full(ONE).instances(), new InstanceIndex.Selection(true, ""))};
         Listeners listeners = new Listeners(waiting::add, () -> known[0], new EventCounter());
         Subscription unused = listeners.add("ORDERS", received::add);
         for (int i = 0; i < 1_000; i++) {
             Directory before = known[0];
-            known[0] = Directory.of(full(ONE, up("ORDERS", "n-" + i)).instances(), new Directory.Selection(true, ""));
+            known[0] = Directory.of(full(ONE, up("ORDERS", "n-" + i)).instances(), new InstanceIndex.Selection(true, ""));
             listeners.changed(before, known[0]);
         }
         assertThat(waiting).hasSize(1);

@@ -55,7 +55,7 @@ final class AppliedMark {
                 return encode(positions).equals(bytes.rewind()) ? positions : Positions.UNKNOWN;
             }
         } catch (IOException unreadable) {
-            log.warn("{}. Entries are shown once a leader is known", StartCheck.reason(unreadable));
+            log.warn("{}. Entries are shown once a leader is known", Failures.reason(unreadable));
         }
         return Positions.UNKNOWN;
     }
@@ -110,7 +110,7 @@ final class AppliedMark {
             log.warn(
                     "the file {} cannot be written: {}. After the next start, entries are shown once a leader is known",
                     file,
-                    StartCheck.reason(failed));
+                    Failures.reason(failed));
             close();
         }
     }

@@ -62,7 +62,7 @@ final class Divergence {
             log.warn(
                     "{} cannot be written, so this member compares itself again after a restart: {}",
                     file,
-                    StartCheck.reason(failed));
+                    Failures.reason(failed));
         }
     }
 

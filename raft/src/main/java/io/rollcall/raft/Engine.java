@@ -1,5 +1,6 @@
 package io.rollcall.raft;
 
+import java.util.function.Consumer;
 import io.rollcall.raft.MemberFile.Bootstrap;
 import io.rollcall.raft.PeerSecurity.MutualTls;
 import io.rollcall.raft.log.VoteFile;
@@ -30,7 +31,7 @@ final class Engine {
     /** Log index of the newest configuration when this member learned of its removal; empty if it was not removed. */
     private volatile OptionalLong removedAfter = OptionalLong.empty();
 
-    private Engine(RaftSettings settings, HistoryGuard guard, Optional<Bootstrap> bootstrap, boolean removed)
+    private Engine(RaftSettings settings, HistoryGuard guard, Consumer<String> disconnected, Optional<Bootstrap> bootstrap, boolean removed)
             throws IOException {
         this.settings = settings;
         this.machine = guard.machine();
@@ -41,7 +42,7 @@ final class Engine {
         this.tls =
                 settings.security() instanceof MutualTls files ? Optional.of(MemberTls.open(files)) : Optional.empty();
         Parameters parameters =
-                MemberRpcType.use(properties, new MemberRpcType.Context(settings, tls, machine::disconnected, guard));
+                new TransportFactory(settings, tls, disconnected, guard).install(properties);
         RaftServer.Builder builder = RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf(settings.self()))
                 .setProperties(properties)
@@ -69,12 +70,13 @@ final class Engine {
     /**
      * Blocks for a second or two.
      *
+     * @param disconnected receives the id of a member whose connection has ended
      * @param bootstrap how this member began; empty if it has no data and that is not decided yet
      * @param removed whether the group has removed this member although its own log does not say so
      */
-    static Engine start(RaftSettings settings, HistoryGuard guard, Optional<Bootstrap> bootstrap, boolean removed)
+    static Engine start(RaftSettings settings, HistoryGuard guard, Consumer<String> disconnected, Optional<Bootstrap> bootstrap, boolean removed)
             throws IOException {
-        Engine engine = new Engine(settings, guard, bootstrap, removed);
+        Engine engine = new Engine(settings, guard, disconnected, bootstrap, removed);
         try {
             engine.server
                     .getServerRpc()
@@ -182,7 +184,7 @@ final class Engine {
         } catch (IOException | RuntimeException failed) {
             log.warn(
                     "the engine of the persistent entries closed with an error: {}. The next start checks its log",
-                    StartCheck.reason(failed));
+                    Failures.reason(failed));
         }
     }
 }

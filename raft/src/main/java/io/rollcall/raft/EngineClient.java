@@ -206,7 +206,7 @@ final class EngineClient {
                         MemberCall.GROUP_LIST,
                         ClientProtoUtils.toGroupListRequestProto(list),
                         bytes -> ClientProtoUtils.toGroupListReply(GroupListReplyProto.parseFrom(bytes)),
-                        RaftStore.TIME_LIMIT)
+                        RaftSettings.TIME_LIMIT)
                 .getGroupIds();
         if (groups.contains(group)) {
             GroupInfoRequest info = new GroupInfoRequest(id, member, group, nextCall());
@@ -215,7 +215,7 @@ final class EngineClient {
                     MemberCall.GROUP_INFO,
                     ClientProtoUtils.toGroupInfoRequestProto(info),
                     bytes -> ClientProtoUtils.toGroupInfoReply(GroupInfoReplyProto.parseFrom(bytes)),
-                    RaftStore.TIME_LIMIT));
+                    RaftSettings.TIME_LIMIT));
         }
         if (groups.isEmpty()) {
             return Optional.empty();

@@ -18,8 +18,6 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Translates the settings to properties of the engine. All other properties keep the engine's default. */
 final class EngineProperties {
-    /** One batch and a few short fields. */
-    static final int MAX_LOG_ENTRY_BYTES = 1 << 20;
 
     /** A batch just below the full size still takes one command of maximum size. */
     static final int MAX_BATCH_BYTES = Batch.FULL_BYTES + BatchCodec.MAX_COMMAND_BYTES + 4 * Batch.MAX_COMMANDS + 64;
@@ -31,7 +29,7 @@ final class EngineProperties {
         // The engine's default is below /tmp.
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.engineDirectory().toFile()));
-        messages(properties);
+        GrpcMembers.configure(properties);
         elections(properties, settings);
         log(properties, settings);
         // Snapshotter takes snapshots beside the apply thread. The engine's automatic snapshots would block every
@@ -44,20 +42,10 @@ final class EngineProperties {
                 properties, millis(settings.election().multipliedBy(6).plusSeconds(3)));
         // Proposers retry for two seconds, or for 30 while a lone node starts.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(60, TimeUnit.SECONDS));
-        RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(RaftStore.TIME_LIMIT));
+        RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(RaftSettings.TIME_LIMIT));
         return properties;
     }
 
-    private static void messages(RaftProperties properties) {
-        // Only for members of older releases, whose connections MemberRpc passes on to this port.
-        GrpcConfigKeys.Server.setHost(
-                properties, InetAddress.getLoopbackAddress().getHostAddress());
-        GrpcConfigKeys.Server.setPort(properties, 0);
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("16MB"));
-        // By default, gRPC's snapshot chunk has the maximum message size, which leaves no space for the rest of the
-        // message.
-        Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
-    }
 
     private static void elections(RaftProperties properties, RaftSettings settings) {
         Rpc.setTimeoutMin(properties, millis(settings.election()));
@@ -79,7 +67,7 @@ final class EngineProperties {
         // The engine keeps up to four segments in memory, which the heap budget of a node does not count.
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
         Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-        Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_LOG_ENTRY_BYTES));
+        Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(EngineFiles.MAX_LOG_ENTRY_BYTES));
         // Must be larger than the limit of the appender above.
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf("2MB"));
         Log.setSegmentCacheNumMax(properties, 2);

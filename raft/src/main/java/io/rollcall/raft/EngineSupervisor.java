@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All of this runs on one thread, which may block. Other threads read the state.
  */
-final class EngineSupervisor implements AutoCloseable {
+final class EngineSupervisor implements EntryMachine.Listener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EngineSupervisor.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RESTART_DELAY = Duration.ofSeconds(3);
@@ -190,18 +190,18 @@ final class EngineSupervisor implements AutoCloseable {
             if (bootstrap.isPresent()) {
                 StartCheck.requireLog(settings, lastVotedTerm, positions);
             }
-            EntryMachine machine = new EntryMachine(table, restoredIndex, settings.groupId(), this);
-            Engine started =
-                    Engine.start(settings, new HistoryGuard(settings.self(), machine, divergence), bootstrap, removed);
+            EntryMachine machine = new EntryMachine(table, restoredIndex, settings.groupId(), disk, this);
+            HistoryGuard guard = new HistoryGuard(settings.self(), machine, divergence);
+Engine started = Engine.start(settings, guard, lostLeader::disconnected, bootstrap, removed);
             engine.set(started);
             joiner.join(started, bootstrap);
             loop.after(CHECK_INTERVAL, this::check);
         } catch (DamagedStoreException damaged) {
             fail(String.valueOf(damaged.getMessage()));
         } catch (IOException | RuntimeException failed) {
-            Optional<String> obstacle = StartCheck.obstacle(failed);
-            String why = obstacle.orElseGet(() -> "the engine does not start: " + StartCheck.reason(failed));
-            if (StartCheck.isBug(failed) && !lifecycle.now().why().equals(why)) {
+            Optional<String> obstacle = Failures.obstacle(failed);
+            String why = obstacle.orElseGet(() -> "the engine does not start: " + Failures.reason(failed));
+            if (Failures.isBug(failed) && !lifecycle.now().why().equals(why)) {
                 log.error("the engine of the persistent entries does not start", failed);
             }
             lifecycle.block(why);
@@ -282,12 +282,12 @@ final class EngineSupervisor implements AutoCloseable {
             try {
                 snapshotter.take(running, disk.disk(), loop.nanos());
             } catch (IOException | RuntimeException failed) {
-                if (StartCheck.isBug(failed)) {
+                if (Failures.isBug(failed)) {
                     log.error("taking a snapshot of the persistent entries failed", failed);
                 } else {
                     log.warn(
                             "no snapshot of the persistent entries, so their log grows; the next try is in a minute: {}",
-                            StartCheck.reason(failed));
+                            Failures.reason(failed));
                 }
                 snapshotter.postpone(loop.nanos());
             }
@@ -307,7 +307,8 @@ final class EngineSupervisor implements AutoCloseable {
         return answer;
     }
 
-    void advanced(TermIndex to) {
+    @Override
+    public void advanced(TermIndex to) {
         applied.advance(to.getIndex());
         commitBroadcast.applied();
         if (to.getIndex() > restoredIndex) {
@@ -315,17 +316,20 @@ final class EngineSupervisor implements AutoCloseable {
         }
     }
 
-    void leaderChanged() {
+    @Override
+    public void leaderChanged() {
         leaderChanges.incrementAndGet();
         loop.execute(() -> engine().ifPresent(running -> running.members().ask(loop.nanos())));
         silentLeader.watch();
     }
 
-    void leads() {
+    @Override
+    public void leads() {
         loop.execute(() -> engine().ifPresent(checksums::writeIdentity));
     }
 
-    void membersChanged() {
+    @Override
+    public void membersChanged() {
         loop.execute(() -> engine().ifPresent(running -> {
             running.client().addMembers(running.group().members());
             if (lifecycle.state() == State.JOINING) {
@@ -334,8 +338,8 @@ final class EngineSupervisor implements AutoCloseable {
         }));
     }
 
-    /** Stops the store for a reason that an operator must remove. */
-    void fail(String why) {
+    @Override
+    public void fail(String why) {
         lifecycle.become(State.FAILED, why);
     }
 

@@ -299,7 +299,6 @@ final class EntryAppender extends LogAppenderBase {
         long first = NONE;
         if (!entries.isEmpty()) {
             first = entries.get(0).getIndex();
-            Timeline.add(first, "sent to " + getFollowerId());
             getFollower().updateNextIndex(first + entries.size());
         }
         commits.sent(request);
@@ -346,7 +345,6 @@ final class EntryAppender extends LogAppenderBase {
 
     private void receive(Sent sent, AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
-        Timeline.add(sent.first, "confirmed by " + getFollowerId());
         // The engine gives a new member up if this time stands still, so only its progress counts.
         if (!isJoining()) {
             follower.updateLastRpcResponseTime();

@@ -50,7 +50,8 @@ final class EntryMachine extends BaseStateMachine {
 
     private final EntryTable table;
     private final long restoredIndex;
-    private final EngineSupervisor supervisor;
+    private final Listener listener;
+private final DiskWatch disk;
     private final SnapshotStorage storage = new SnapshotStorage();
     private final AtomicLong appliedBytes = new AtomicLong();
     private final Comparisons comparisons;
@@ -60,12 +61,29 @@ final class EntryMachine extends BaseStateMachine {
      * Entries up to {@code restoredIndex} are in the table already, or it is -1. They are not applied again, so that
      * readers never see an older state.
      */
-    EntryMachine(EntryTable table, long restoredIndex, UUID cluster, EngineSupervisor supervisor) {
+    EntryMachine(EntryTable table, long restoredIndex, UUID cluster, DiskWatch disk, Listener listener) {
         this.table = table;
         this.restoredIndex = restoredIndex;
-        this.supervisor = supervisor;
+        this.disk = disk;
+this.listener = listener;
         this.comparisons = new Comparisons(cluster);
         comparisons.applied(restoredIndex, table.digest());
+    }
+
+    /** Receives the events of the engine, on its threads. */
+    interface Listener {
+        /** The table now contains the log up to this entry. */
+        void advanced(TermIndex to);
+
+        void leaderChanged();
+
+        /** This member leads and can take writes. */
+        void leads();
+
+        void membersChanged();
+
+        /** The store must stop, for a reason that an operator must remove. */
+        void fail(String why);
     }
 
     record Cut(TermIndex at, StoreCopy copy) {}
@@ -127,12 +145,12 @@ final class EntryMachine extends BaseStateMachine {
         try {
             SnapshotLoader.load(file, table);
         } catch (IllegalArgumentException | HeapTooSmallException unusable) {
-            supervisor.fail(String.valueOf(unusable.getMessage()));
+            listener.fail(String.valueOf(unusable.getMessage()));
             throw new IOException(unusable);
         }
         setLastAppliedTermIndex(snapshot.getTermIndex());
         comparisons.applied(snapshot.getIndex(), table.digest());
-        supervisor.advanced(snapshot.getTermIndex());
+        listener.advanced(snapshot.getTermIndex());
     }
 
     /** Index of the last applied log entry; -1 if there is none. */
@@ -162,7 +180,7 @@ final class EntryMachine extends BaseStateMachine {
         if (bytes.size() > EngineProperties.MAX_BATCH_BYTES) {
             transaction.setException(new IOException("a batch of " + bytes.size() + " bytes"));
         } else {
-            Optional<String> full = supervisor.disk.whyFull();
+            Optional<String> full = disk.whyFull();
             if (full.isPresent() && bytes.size() > BatchCodec.BARRIER_BYTES) {
                 transaction.setException(new IOException(DISK_FULL + full.get()));
             }
@@ -185,11 +203,11 @@ final class EntryMachine extends BaseStateMachine {
                 comparisons.applied(entry.getIndex(), table.digest());
             }
         } catch (RuntimeException broken) {
-            supervisor.fail("entry " + entry.getIndex() + " of the log can not be applied: " + broken.getMessage());
+            listener.fail("entry " + entry.getIndex() + " of the log can not be applied: " + broken.getMessage());
             throw broken;
         }
         appliedBytes.addAndGet(bytes.size());
-        supervisor.advanced(getLastAppliedTermIndex());
+        listener.advanced(getLastAppliedTermIndex());
         return CompletableFuture.completedFuture(Message.valueOf(ByteString.copyFrom(results)));
     }
 
@@ -197,37 +215,33 @@ final class EntryMachine extends BaseStateMachine {
     public synchronized void notifyTermIndexUpdated(long term, long index) {
         updateLastAppliedTermIndex(term, index);
         comparisons.applied(index, table.digest());
-        supervisor.advanced(getLastAppliedTermIndex());
+        listener.advanced(getLastAppliedTermIndex());
     }
 
-    /** Called after the connection from another member has ended. */
-    void disconnected(String member) {
-        supervisor.lostLeader.disconnected(member);
-    }
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        supervisor.leaderChanged();
+        listener.leaderChanged();
     }
 
     @Override
     public void notifyLeaderReady() {
-        supervisor.leads();
+        listener.leads();
     }
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-        supervisor.membersChanged();
+        listener.membersChanged();
     }
 
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         // The engine does not always close by itself after this failure. The store restarts it, because the disk may
         // have space again by then.
-        if (logFailure == null && StartCheck.isBug(cause)) {
+        if (logFailure == null && Failures.isBug(cause)) {
             log.error("the log of the persistent entries cannot be written", cause);
         }
-        logFailure = StartCheck.reason(cause);
+        logFailure = Failures.reason(cause);
     }
 
     Optional<String> logFailure() {

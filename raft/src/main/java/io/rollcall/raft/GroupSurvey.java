@@ -82,7 +82,7 @@ record GroupSurvey(
         if (message.contains("uninitialized")) {
             return "it is still starting";
         }
-        Throwable cause = StartCheck.rootCause(failed);
+        Throwable cause = Failures.rootCause(failed);
         if (cause instanceof ConnectException) {
             return "cannot connect: does it run?";
         }

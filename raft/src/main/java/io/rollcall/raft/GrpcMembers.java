@@ -1,5 +1,8 @@
 package io.rollcall.raft;
 
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -116,5 +119,16 @@ final class GrpcMembers implements AutoCloseable {
         if (client != null) {
             client.close();
         }
+    }
+
+    static void configure(RaftProperties properties) {
+        // Only for members of older releases, whose connections MemberRpc passes on to this port.
+        GrpcConfigKeys.Server.setHost(
+                properties, InetAddress.getLoopbackAddress().getHostAddress());
+        GrpcConfigKeys.Server.setPort(properties, 0);
+        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf("16MB"));
+        // By default, gRPC's snapshot chunk has the maximum message size, which leaves no space for the rest of the
+        // message.
+        Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.valueOf("4MB"));
     }
 }

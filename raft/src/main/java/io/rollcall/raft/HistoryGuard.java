@@ -19,13 +19,14 @@ import org.apache.ratis.util.ProtoUtils;
  * a restart it does not know which entries were applied here. It would overwrite them, or append to them. Any thread may
  * call.
  */
-record HistoryGuard(String self, EntryMachine machine, Divergence divergence) {
-    byte[] fingerprint() {
+record HistoryGuard(String self, EntryMachine machine, Divergence divergence) implements RequestGuard {
+    @Override
+    public byte[] fingerprint() {
         return machine.comparisons().own().toBytes();
     }
 
-    /** Why this member takes no connection from the caller; empty if it does. */
-    Optional<Refusal> refusal(String caller, String wanted, byte[] fingerprint) throws IOException {
+    @Override
+    public Optional<Refusal> refusal(String caller, String wanted, byte[] fingerprint) throws IOException {
         Fingerprint own = machine.comparisons().own();
         Optional<String> reason = wanted.equals(self)
                 ? own.splitFrom(Fingerprint.read(fingerprint)).map(split -> explain(split, caller))
@@ -45,7 +46,8 @@ record HistoryGuard(String self, EntryMachine machine, Divergence divergence) {
     }
 
     /** Refuses all requests between the discovery of a divergence and the end of the engine. */
-    void requireNoDivergence() throws IOException {
+    @Override
+    public void requireNoDivergence() throws IOException {
         if (divergence.isFound()) {
             throw new IOException("the entries of " + self + " are not those of its group");
         }
@@ -55,7 +57,8 @@ record HistoryGuard(String self, EntryMachine machine, Divergence divergence) {
      * Refuses entries that contradict what this member has applied, and stops the member: a current leader has every
      * committed entry. This also protects from leaders that send no fingerprint.
      */
-    void check(AppendEntriesRequestProto request, RaftServer server) throws IOException {
+    @Override
+    public void check(AppendEntriesRequestProto request, RaftServer server) throws IOException {
         String wanted = request.getServerRequest().getReplyId().toStringUtf8();
         if (!wanted.equals(self)) {
             throw new IOException(otherName(wanted));

@@ -114,7 +114,7 @@ final class InvitedMembers {
             log.warn(
                     "{} still names members that have joined, which does no harm: {}",
                     dataDir.resolve(NAME),
-                    StartCheck.reason(failed));
+                    Failures.reason(failed));
         }
     }
 }

@@ -79,7 +79,6 @@ final class LogWriter {
         private final byte[] batch;
         private final long deadline;
         private final Consumer<WriteResult> answer;
-        private final long began = loop.nanos();
         /** The engine of the last attempt. */
         private @Nullable Engine engine;
         /** The member that received the last attempt and has not answered yet. */
@@ -194,18 +193,13 @@ final class LogWriter {
             List<ProposeResult> results =
                     BatchCodec.readResults(reply.getMessage().getContent().asReadOnlyByteBuffer());
             committed = results;
-            Timeline.add(reply.getLogIndex(), "proposed", began);
-            Timeline.add(reply.getLogIndex(), "answered");
             pendingAt = running.client().isSelf(leader) ? null : leader;
             nextAttempt = loop.nanos() + COMMIT_WAIT.toNanos();
             // The proposer must see its committed write on this member, even if another one leads.
             CompletableFuture<?> unused = supervisor
                     .applied
                     .reached(reply.getLogIndex())
-                    .thenRun(() -> loop.execute(() -> {
-                        Timeline.add(reply.getLogIndex(), "shown");
-                        finish(new WriteResult.Committed(results, true));
-                    }));
+                    .thenRun(() -> loop.execute(() -> finish(new WriteResult.Committed(results, true))));
         }
 
         /** Asks the leader for its commit index, and if that does not help, for a new log entry, which carries it. */

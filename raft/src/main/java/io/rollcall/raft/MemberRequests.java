@@ -49,7 +49,7 @@ final class MemberRequests implements LinkPort.Requests {
     private final MemberRpc rpc;
     private final DurableAnswers durable;
     private final Consumer<String> disconnected;
-    private final HistoryGuard guard;
+    private final RequestGuard guard;
     /** The sender of the last heartbeat or entries; null before the first one. */
     private volatile @Nullable Sender lastSender;
 
@@ -60,7 +60,7 @@ final class MemberRequests implements LinkPort.Requests {
             MemberRpc rpc,
             DurableAnswers durable,
             Consumer<String> disconnected,
-            HistoryGuard guard) {
+            RequestGuard guard) {
         this.durable = durable;
         this.server = server;
         this.rpc = rpc;
@@ -164,14 +164,10 @@ final class MemberRequests implements LinkPort.Requests {
     }
 
     private void append(AppendEntriesRequestProto request, Answer answer) throws IOException {
-        long index = request.getEntriesCount() == 0 ? -1 : request.getEntries(0).getIndex();
-        Timeline.add(index, "received");
+        
         guard.check(request, server);
         lastSender = new Sender(request.getServerRequest(), request.getLeaderTerm(), request.getInitializing());
-        send(answer, durable.append(request), reply -> {
-            Timeline.add(index, "on disk");
-            return reply;
-        });
+        send(answer, durable.append(request), reply -> reply);
     }
 
     private RaftServerAsynchronousProtocol log(RaftRpcRequestProto request) throws IOException {
@@ -182,7 +178,6 @@ final class MemberRequests implements LinkPort.Requests {
     private void write(String from, RaftClientRequestProto request, Answer answer) throws IOException {
         RaftServer.Division division = server.getDivision(
                 ProtoUtils.toRaftGroupId(request.getRpcRequest().getRaftGroupId()));
-        long received = Timeline.nanos();
         Optional<CommitNotices> commits = rpc.appender(RaftPeerId.valueOf(from)).map(EntryAppender::commits);
         commits.ifPresent(CommitNotices::writeBegins);
         CompletableFuture<?> unused = ((RaftClientAsynchronousProtocol) division)
@@ -193,8 +188,6 @@ final class MemberRequests implements LinkPort.Requests {
                         fail(answer, failure);
                         return;
                     }
-                    Timeline.add(reply.getLogIndex(), "led", received);
-                    Timeline.add(reply.getLogIndex(), "committed");
                     byte[] bytes =
                             ClientProtoUtils.toRaftClientReplyProto(reply).toByteArray();
                     commits.filter(notices -> reply.isSuccess())

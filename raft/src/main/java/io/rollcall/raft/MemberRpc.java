@@ -51,7 +51,7 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final RaftServer server;
     private final RaftSettings settings;
     private final Wire wire;
-    private final HistoryGuard guard;
+    private final RequestGuard guard;
     final GrpcMembers older;
     private final Map<RaftPeerId, MemberLink> links = new ConcurrentHashMap<>();
     /** The senders of the log to the followers; empty unless this member leads. */
@@ -62,15 +62,15 @@ final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
     private final MemberRequests requests;
     private volatile @Nullable LinkPort port;
 
-    MemberRpc(RpcType type, RaftServer server, MemberRpcType.Context context) {
-        this.type = type;
+    MemberRpc(RaftServer server, TransportFactory factory) {
+this.type = factory.getRpcType();
         this.server = server;
-        this.settings = context.settings();
-        this.wire = context.wire();
-        this.guard = context.guard();
+        this.settings = factory.settings();
+        this.wire = factory.wire();
+        this.guard = factory.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
-        this.older = new GrpcMembers(durable.asServer(), context.tls());
-        this.requests = new MemberRequests(server, this, durable, context.disconnected(), guard);
+        this.older = new GrpcMembers(durable.asServer(), factory.tls());
+        this.requests = new MemberRequests(server, this, durable, factory.disconnected(), guard);
     }
 
     static MemberRpc of(RaftServer server) {

@@ -57,7 +57,7 @@ record NewMemberCheck(Engine engine, Member member) {
 
     private boolean hasOnlyOurWrites(RaftPeerId id) {
         try {
-            Fingerprint theirs = MemberAnswers.await(engine.client().fingerprint(id), RaftStore.TIME_LIMIT);
+            Fingerprint theirs = MemberAnswers.await(engine.client().fingerprint(id), RaftSettings.TIME_LIMIT);
             return engine.machine().comparisons().own().table().hasLastBatchOf(theirs.table());
         } catch (IOException noFingerprint) {
             return false;

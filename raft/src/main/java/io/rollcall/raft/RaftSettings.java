@@ -30,7 +30,10 @@ public record RaftSettings(
         Limits limits,
         @Nullable String bind) {
 
-    static final String ENGINE_DIRECTORY = "raft";
+    /** For the answer to a command, a barrier, or a question to another member. */
+static final Duration TIME_LIMIT = Duration.ofMillis(1_900);
+
+static final String ENGINE_DIRECTORY = "raft";
 
     private static final int MOST_MEMBERS = 9;
 

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@link EntryTable} holds the result. This class decides what callers get while one of them cannot answer.
  */
 public final class RaftStore implements PersistentStore {
-    /** For the answer to a command or a barrier. */
-    static final Duration TIME_LIMIT = Duration.ofMillis(1_900);
+    
 
     /** For a command that waits for the engine of a lone node. Load balancers usually give up after 60 s. */
     private static final Duration TIME_LIMIT_AT_START = Duration.ofSeconds(30);
@@ -100,7 +99,7 @@ public final class RaftStore implements PersistentStore {
     }
 
     private Duration timeLimit() {
-        return supervisor.isStartingAlone() ? TIME_LIMIT_AT_START : TIME_LIMIT;
+        return supervisor.isStartingAlone() ? TIME_LIMIT_AT_START : RaftSettings.TIME_LIMIT;
     }
 
     @Override

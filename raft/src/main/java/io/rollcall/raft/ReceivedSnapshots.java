@@ -69,7 +69,7 @@ final class ReceivedSnapshots {
         try {
             deleteLeftovers(group);
         } catch (IOException failed) {
-            log.warn("an unfinished snapshot stays on the disk until the next start: {}", StartCheck.reason(failed));
+            log.warn("an unfinished snapshot stays on the disk until the next start: {}", Failures.reason(failed));
         }
     }
 

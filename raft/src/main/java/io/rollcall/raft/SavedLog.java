@@ -33,7 +33,7 @@ record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail) {
 
     /** Reads the entries after the index {@code after}, with one file in memory at a time. */
     static void readTail(Path group, long after, long upTo, Consumer<LogEntryProto> reader) throws IOException {
-        LogTail.read(group, EngineProperties.MAX_LOG_ENTRY_BYTES, after, upTo, entry -> reader.accept(parse(entry)));
+        LogTail.read(group, EngineFiles.MAX_LOG_ENTRY_BYTES, after, upTo, entry -> reader.accept(parse(entry)));
     }
 
     /** The batch of an entry; empty for an entry of the engine. */

@@ -23,7 +23,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
  * Sends one snapshot to one follower, in small parts of which several are in flight. It has no time limit: it fails when
- * the connection ends, and {@link Reconnector} ends a silent one. Used by the own thread of one {@link EntryAppender}.
+ * the connection ends, and {@code Reconnector} ends a silent one. Used by the own thread of one {@link EntryAppender}.
  */
 final class SnapshotTransfer implements Closeable {
     /** A part takes less than the default election timeout at 1 Mbit/s, and the follower counts each as a heartbeat. */

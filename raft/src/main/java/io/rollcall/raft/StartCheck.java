@@ -37,7 +37,7 @@ final class StartCheck {
         // A lone member has written everything that it applied, and no other member relies on its votes.
         long written = (alone ? applied.last() : applied.settled()).getIndex();
         OptionalLong voted = alone && lastVotedTerm.isEmpty() ? OptionalLong.of(0) : lastVotedTerm;
-        new LogCheck(directory, EngineProperties.MAX_LOG_ENTRY_BYTES, settings.self(), voted, written)
+        new LogCheck(directory, EngineFiles.MAX_LOG_ENTRY_BYTES, settings.self(), voted, written)
                 .run()
                 .forEach(repair -> log.warn("the log of the persistent entries: {}", repair));
     }
@@ -62,33 +62,7 @@ final class StartCheck {
         }
     }
 
-    /** What an operator must change; empty if the failure does not show it. */
-    static Optional<String> obstacle(Throwable failed) {
-        return failed instanceof ObstacleException
-                ? Optional.of(String.valueOf(failed.getMessage()))
-                : DataDirectory.explain(failed)
-                        .map(what -> what + ". This user has to read and write all files of the data directory");
-    }
 
-    /** Returns one line for the log and the status: the file that cannot be used, or else the innermost cause. */
-    static String reason(Throwable failed) {
-        return DataDirectory.explain(failed).orElseGet(() -> {
-            Throwable cause = rootCause(failed);
-            return cause == failed ? String.valueOf(failed.getMessage()) : failed.getMessage() + " (" + cause + ")";
-        });
-    }
 
-    /** Whether a failure needs a stack trace. One of the disk or the network does not. */
-    static boolean isBug(Throwable failed) {
-        return !(rootCause(failed) instanceof IOException);
-    }
 
-    /** The engine wraps its exceptions, so the outer messages say little. */
-    static Throwable rootCause(Throwable failed) {
-        Throwable cause = failed;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
-    }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -36,7 +37,7 @@ record ClientOperations(
         InstanceRecord held = state.table().instance(key);
         long dirty = writer.limitTimestamp(
                 arriving.lastDirtyTimestamp(), held, before == null || !arriving.equals(before.encoded()));
-        if (before != null && held != null && dirty < timestamp(before, held)) {
+        if (before != null && held != null && DirtyCheck.of(dirty, timestamp(before, held)) == DirtyCheck.OLDER_409) {
             state.count(ReplicationCounter.OLDER_REGISTRATION, key);
             if (origin == RequestOrigin.CLIENT) {
                 ignoredAddresses.ignored(
@@ -144,7 +145,7 @@ record ClientOperations(
             writer.writeOverride(key, null);
         }
         if (before == null) {
-            return RequestOutcome.UNKNOWN;
+            return RequestOutcome.NOT_FOUND;
         }
         notifier.changed(ClientChange.Kind.CANCELLED, before, origin);
         return RequestOutcome.DONE;
@@ -180,8 +181,7 @@ record ClientOperations(
      */
     private static boolean isOutdated(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
         return origin == RequestOrigin.EUREKA_PEER
-                && dirty.isPresent()
-                && dirty.getAsLong() < held.encoded().lastDirtyTimestamp()
+                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
                 && !held.encoded().status().yieldsToOverride();
     }
 
@@ -209,7 +209,7 @@ record ClientOperations(
             ClientChange.Kind kind, InstanceKey key, RequestOrigin origin, Consumer<LiveInstance> change) {
         LiveInstance held = state.live().get(key);
         if (held == null || (held.lease().isHome() && !renewals.renew(held, origin))) {
-            return RequestOutcome.UNKNOWN;
+            return RequestOutcome.NOT_FOUND;
         }
         change.accept(held);
         notifier.changed(kind, state.live().require(key), origin);

@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -14,7 +15,7 @@ record EurekaReconciliation(ReplicaState state, RecordWriter writer, NodeIdentit
         LiveInstance held = state.live().get(key);
         if (held == null
                 || identity.fenced() != null
-                || theirs.instance().lastDirtyTimestamp() <= held.encoded().lastDirtyTimestamp()) {
+                || DirtyCheck.of(theirs.instance().lastDirtyTimestamp(), held.encoded().lastDirtyTimestamp()) != DirtyCheck.NEWER_404) {
             return false;
         }
         EncodedInstance encoded = EncodedInstance.of(theirs.instance());
@@ -38,7 +39,7 @@ record EurekaReconciliation(ReplicaState state, RecordWriter writer, NodeIdentit
         }
         InstanceRecord record = state.table().instance(key);
         long dirty = theirs.instance().lastDirtyTimestamp();
-        if (record == null || record.version().dirty() < dirty) {
+        if (record == null || DirtyCheck.of(dirty, record.version().dirty()) == DirtyCheck.NEWER_404) {
             return EurekaComparison.LACKED_HERE;
         }
         if (!record.isLive()) {
@@ -46,7 +47,7 @@ record EurekaReconciliation(ReplicaState state, RecordWriter writer, NodeIdentit
         }
         LiveInstance held = state.live().get(key);
         boolean same = held != null
-                && held.encoded().lastDirtyTimestamp() == dirty
+                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
                 && held.status() == theirs.instance().status()
                 && held.overriddenStatus() == theirs.registration().overriddenStatus();
         return same ? EurekaComparison.AGREED : EurekaComparison.OTHER_HERE;

@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import java.util.Collection;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.Bucket;
@@ -126,6 +127,7 @@ record PeerStreams(
     // Pulls
 
     void merge(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
+state.agreeOnDigestKey(part.key());
         NodeId self = state.table().self();
         cluster.receive(part.homes());
         identity.retire(part.retired());
@@ -193,7 +195,7 @@ record PeerStreams(
         int last = next == null ? Bucket.COUNT - 1 : next.bucket();
         for (int bucket = from.bucket(); bucket <= last; bucket++) {
             for (RegistryRecord ours : state.table().bucket(bucket)) {
-                boolean inRange = PullSource.isAfter(ours, from) && (next == null || !PullSource.isAfter(ours, next));
+                boolean inRange = from.precedes(ours) && (next == null || !next.precedes(ours));
                 if (inRange && Coverage.isDeleted(ours, theirs.get(RecordName.of(ours))) && covers(part, ours)) {
                     merger.drop(ours);
                 }
@@ -210,5 +212,14 @@ record PeerStreams(
     void abandonPull() {
         shortfall.pullAbandoned();
         coverage.endSync();
+    }
+
+/** Merges the records for which the heap has room. */
+    void merge(Collection<RegistryRecord> records) {
+        for (RegistryRecord record : records) {
+            if (shortfall.fits(record)) {
+                merger.merge(record);
+            }
+        }
     }
 }

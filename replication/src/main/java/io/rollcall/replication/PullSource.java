@@ -61,7 +61,7 @@ record PullSource(
         for (int bucket = from.bucket(); bucket < Bucket.COUNT; bucket++) {
             InstanceKey last = bucket == from.bucket() ? from.after() : null;
             for (RegistryRecord record : state.table().bucket(bucket)) {
-                if (bucket == from.bucket() && !isAfter(record, from)) {
+                if (bucket == from.bucket() && !from.precedes(record)) {
                     continue;
                 }
                 // An instance and its override are sent in the same part.
@@ -79,10 +79,6 @@ record PullSource(
         return null;
     }
 
-    /** Whether a record comes after a position in the order of pulls: by bucket, then by key. */
-    static boolean isAfter(RegistryRecord record, Cursor position) {
-        return new Cursor(Bucket.of(record.key()), record.key()).isAfter(position);
-    }
 
     private static int size(List<RegistryRecord> records) {
         return records.stream().mapToInt(PullSource::size).sum();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * rule. A record that is unknown to the peer (404) is sent. A record that is newer there (409) is pulled. A record
  * whose write the peer covers, but that it no longer has, was deleted.
  */
-record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Shortfall shortfall) {
+record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, PeerStreams streams) {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
     /** When a round has listed this number of records, the remaining buckets wait for the next round. */
@@ -43,15 +43,10 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Sh
         return new PeerRequest.Buckets(state.digest().key(), state.digest().sums());
     }
 
-    void agreeOn(DigestKey theirs) {
-        if (theirs.compareTo(state.digest().key()) < 0) {
-            state.digest().rekey(theirs, state.table().all());
-        }
-    }
 
     /** Lists the buckets whose sums differ from the peer's; none if the sums were computed with another key. */
     PeerAnswer.Listing list(PeerRequest.Buckets theirs) {
-        agreeOn(theirs.key());
+        state.agreeOnDigestKey(theirs.key());
         List<Integer> buckets = new ArrayList<>();
         List<Listed> records = new ArrayList<>();
         List<Long> mine = state.digest().sums();
@@ -194,7 +189,7 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Sh
     }
 
     PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
-        merge(theirs.records());
+        streams.merge(theirs.records());
         for (RecordName name : theirs.absent()) {
             RegistryRecord mine = held(name);
             if (mine != null && mine.isLive() && isCovered(theirs.vector(), mine)) {
@@ -207,11 +202,4 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Sh
         return new PeerAnswer.Repaired(firstOf(wanted));
     }
 
-    void merge(Collection<RegistryRecord> records) {
-        for (RegistryRecord record : records) {
-            if (shortfall.fits(record)) {
-                merger.merge(record);
-            }
-        }
-    }
 }

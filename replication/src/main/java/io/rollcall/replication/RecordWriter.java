@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -68,7 +69,7 @@ final class RecordWriter {
         InstanceRecord record = table.requireInstance(key);
         EncodedInstance encoded = held.encoded().withStatus(status);
         long versionDirty = record.version().dirty();
-        if (dirty.isPresent() && dirty.getAsLong() > encoded.lastDirtyTimestamp()) {
+        if (DirtyCheck.of(dirty, encoded.lastDirtyTimestamp()) == DirtyCheck.NEWER_404) {
             encoded = EncodedInstance.of(encoded.instance().withLastDirtyTimestamp(dirty.getAsLong()));
             versionDirty = Math.max(versionDirty, limitTimestamp(dirty.getAsLong(), record, true));
         }

@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.Lease;
@@ -29,7 +30,7 @@ final class RenewalForwarding {
     private final NodeIdentity identity;
     private final RecordMerger merger;
     private final HomeMigration migration = new HomeMigration();
-    private Consumer<InstanceRecord> forwarder = record -> ended(record.key(), null);
+    private Consumer<InstanceRecord> forwarder = record -> takeOver(record.key(), ReplicationCounter.TAKEOVER_UNANSWERED);
 
     /** For instances whose home is this node, which other node forwarded the last renewal. */
     private final Map<InstanceKey, Forwarded> lastForwarded = new HashMap<>();
@@ -87,23 +88,14 @@ final class RenewalForwarding {
         }
     }
 
-    void ended(InstanceKey key, PeerAnswer.Forwarded.@Nullable Result result) {
-        if (result == null) {
-            takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
-        } else if (result instanceof PeerAnswer.Forwarded.Result.Renewed) {
-            state.count(ReplicationCounter.FORWARD_RENEWED);
-        } else if (result instanceof PeerAnswer.Forwarded.Result.Newer newer) {
-            state.count(ReplicationCounter.FORWARD_NEWER);
-            merger.merge(newer.held());
-            takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
-        } else {
-            state.count(ReplicationCounter.FORWARD_UNKNOWN);
-            takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
-        }
+    /** Merges the home's newer copy, and takes the instance over if it still renews here. */
+    void pullBack(InstanceKey key, InstanceRecord newer) {
+        merger.merge(newer);
+        takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
     }
 
     /** Takes an instance over if it still has another home, and has renewed here within its lease. */
-    private void takeOver(InstanceKey key, ReplicationCounter why) {
+    void takeOver(InstanceKey key, ReplicationCounter why) {
         InstanceRecord record = state.table().live(key);
         LiveInstance instance = state.live().get(key);
         if (record != null
@@ -129,7 +121,7 @@ final class RenewalForwarding {
         boolean ours = held != null
                 && home.equals(state.table().self())
                 && state.table().isHome(held)
-                && held.version().dirty() >= renewal.version().dirty();
+                && DirtyCheck.of(renewal.version().dirty(), held.version().dirty()) != DirtyCheck.NEWER_404;
         if (ours
                 && instance != null
                 && identity.fenced() == null
@@ -142,8 +134,8 @@ final class RenewalForwarding {
             return new PeerAnswer.Forwarded.Result.Renewed();
         }
         return held != null && held.version().compareTo(renewal.version()) > 0
-                ? new PeerAnswer.Forwarded.Result.Newer(held)
-                : new PeerAnswer.Forwarded.Result.Unknown();
+                ? new PeerAnswer.Forwarded.Result.Conflict(held)
+                : new PeerAnswer.Forwarded.Result.NotFound();
     }
 
     /** Whether the client's last renewal came through a node that is silent now. */

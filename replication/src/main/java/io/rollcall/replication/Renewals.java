@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
@@ -17,14 +18,14 @@ record Renewals(
     private static final RequestOutcome.NotReady SYNCING =
             new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
 
-    /** Renews a lease without the lock, see {@link Replica#tryRenewAtHome}. Returns null if that is not possible. */
+    /** Renews a lease without the lock. Returns null if that is not possible. */
     @Nullable
     RequestOutcome tryRenewAtHome(InstanceKey key, OptionalLong dirty, RequestOrigin origin) {
         LiveInstance held = state.live().listed(key);
         if (held == null
                 || !held.lease().isHome()
                 || held.status() == InstanceStatus.UNKNOWN
-                || isNewer(dirty, held)
+                || check(dirty, held) == DirtyCheck.NEWER_404
                 || identity.fenced() != null
                 || !renewLease(held.lease(), origin)
                 // The home may have changed since the first check. The new one must then receive this renewal.
@@ -38,17 +39,17 @@ record Renewals(
     RequestOutcome renew(InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
         LiveInstance before = state.live().get(key);
         if (before == null) {
-            return identity.isSynced() ? RequestOutcome.UNKNOWN : SYNCING;
+            return identity.isSynced() ? RequestOutcome.NOT_FOUND : SYNCING;
         }
         boolean isHome = before.lease().isHome();
         if (before.status() == InstanceStatus.UNKNOWN || !renew(before, origin)) {
-            return RequestOutcome.UNKNOWN;
+            return RequestOutcome.NOT_FOUND;
         }
         state.count(isHome ? ReplicationCounter.RENEWED_HOME : ReplicationCounter.RENEWED_FORWARDED);
         // The renewal may have made this node the home.
         LiveInstance held = state.live().require(key);
         if (origin == RequestOrigin.EUREKA_PEER
-                && isNewer(dirty, held)
+                && check(dirty, held) == DirtyCheck.NEWER_404
                 && claimed != null
                 && claimed != InstanceStatus.UNKNOWN) {
             adoptOverride(held, claimed);
@@ -56,22 +57,19 @@ record Renewals(
         return renewed(held, dirty, origin);
     }
 
-    private static boolean isNewer(OptionalLong dirty, LiveInstance held) {
-        return dirty.isPresent() && dirty.getAsLong() > held.encoded().lastDirtyTimestamp();
+    private static DirtyCheck check(OptionalLong dirty, LiveInstance held) {
+        return DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp());
     }
 
     /** The lease is renewed whatever the timestamps are, because any renewal proves that the instance is alive. */
     private RequestOutcome renewed(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
         notifier.changed(ClientChange.Kind.RENEWED, held, origin);
-        if (isNewer(dirty, held)) {
-            return RequestOutcome.UNKNOWN;
-        }
-        // A client never receives a conflict, because it could only switch to another server.
-        return origin == RequestOrigin.EUREKA_PEER
-                        && dirty.isPresent()
-                        && dirty.getAsLong() < held.encoded().lastDirtyTimestamp()
-                ? new RequestOutcome.Newer(held)
-                : RequestOutcome.DONE;
+        return switch (check(dirty, held)) {
+case SAME -> RequestOutcome.DONE;
+case NEWER_404 -> RequestOutcome.NOT_FOUND;
+// A client never receives a conflict, because it could only switch to another server.
+case OLDER_409 -> origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(held) : RequestOutcome.DONE;
+};
     }
 
     private void adoptOverride(LiveInstance held, InstanceStatus claimed) {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time; its
  * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the
- * {@link io.rollcall.replication.peer.PeerReplicator} does.
+ * {@code PeerReplicator} does.
  *
  * <p>This class is a facade that wires the parts and guards them by one lock. The lock determines the order of this
  * node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home, and
@@ -61,6 +61,7 @@ public final class Replica {
     private final SelfPreservation preservation;
     private final Coverage coverage;
     private final Shortfall shortfall;
+private final Parts parts;
     private volatile Admission admission = Admission.UNLIMITED;
 
     /** Creates a replica for a node that has no persistent entries. */
@@ -116,7 +117,9 @@ public final class Replica {
         ReplacementClaims claims = new ReplacementClaims(state, cluster);
         HeldInstances held = new HeldInstances(state, writer, evictor, claims);
         preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
-        protocol = new ReplicationProtocol(
+        PeerStreams streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
+parts = new Parts(lock, state, silentHomes, coverage, identity, merger, streams);
+protocol = new ReplicationProtocol(
                 lock,
                 table,
                 writer,
@@ -125,10 +128,7 @@ public final class Replica {
                 silentHomes,
                 preservation,
                 claims,
-                forwarding,
-                new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall),
-                new PullSource(state, silentHomes, coverage, identity, shortfall),
-                new Reconciler(state, coverage, merger, shortfall));
+                forwarding, streams);
 
         // Requests of clients
         renewals = new Renewals(state, writer, identity, forwarding, notifier);
@@ -173,7 +173,7 @@ public final class Replica {
      *
      * @param dirty the lastDirtyTimestamp that the sender knows, if it sent one
      * @param claimed the override that a Eureka peer has, null if none
-     * @return unknown if there is no such instance, if the sender's statement is newer than the held one (it must
+     * @return not found if there is no such instance, if the sender's statement is newer than the held one (it must
      *     register again), or if the status is UNKNOWN (its override was removed, and only the instance knows its
      *     present status); not ready if this node cannot know yet
      */
@@ -344,7 +344,14 @@ public final class Replica {
         return protocol;
     }
 
-    public LeaseReport leases() {
+    /** The parts on which pulls and digest rounds work, under {@code lock}. Only for this module. */
+public record Parts(ReplicaLock lock, ReplicaState state, SilentHomes silentHomes, Coverage coverage, NodeIdentity identity, RecordMerger merger, PeerStreams streams) {}
+
+public Parts parts() {
+return parts;
+}
+
+public LeaseReport leases() {
         return leaseReport;
     }
 
@@ -353,7 +360,7 @@ public final class Replica {
     }
 
     /** Runs {@code reader} under the lock, so that nothing changes meanwhile. It must return quickly. */
-    public void readSnapshot(Consumer<ReplicaSnapshot> reader) {
+    public void readLocked(Consumer<ReplicaSnapshot> reader) {
         lock.run(() -> reader.accept(snapshot));
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.replication;
 
+import io.rollcall.replication.wire.DigestKey;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.distro.DigestTable;
 import io.rollcall.replication.lease.ActiveClock;
@@ -11,7 +12,7 @@ import java.time.InstantSource;
 
 /**
  * What the parts of a replica share: its records with the sums derived from them, the leases and live instances, and
- * the settings, clocks and counters. Guarded by the {@link Replica}'s lock, except where the components state more.
+ * the settings, clocks and counters. Guarded by the replica's lock, except where the components state more.
  */
 record ReplicaState(
         ReplicaSettings settings,
@@ -52,4 +53,11 @@ record ReplicaState(
         count(event);
         events.counted(event, key);
     }
+
+/** Adopts a peer's digest key if it is the smaller one, so that all nodes end up with the same key. */
+void agreeOnDigestKey(DigestKey theirs) {
+if (theirs.compareTo(digest.key()) < 0) {
+digest.rekey(theirs, table.all());
+}
+}
 }

@@ -31,8 +31,7 @@ public final class ReplicationProtocol {
     private final ReplacementClaims claims;
     private final RenewalForwarding forwarding;
     private final PeerStreams streams;
-    private final PullSource pulls;
-    private final Reconciler reconciler;
+    
 
     ReplicationProtocol(
             ReplicaLock lock,
@@ -44,9 +43,7 @@ public final class ReplicationProtocol {
             SelfPreservation preservation,
             ReplacementClaims claims,
             RenewalForwarding forwarding,
-            PeerStreams streams,
-            PullSource pulls,
-            Reconciler reconciler) {
+            PeerStreams streams) {
         this.lock = lock;
         this.table = table;
         this.writer = writer;
@@ -57,8 +54,7 @@ public final class ReplicationProtocol {
         this.claims = claims;
         this.forwarding = forwarding;
         this.streams = streams;
-        this.pulls = pulls;
-        this.reconciler = reconciler;
+        
     }
 
     /** The sequence number of this node's last write, 0 if there is none yet. */
@@ -85,9 +81,14 @@ public final class ReplicationProtocol {
         lock.run(() -> forwarding.onForward(forwarder));
     }
 
-    /** Ends a forwarded renewal. Unless the home renewed, this node takes the instance over. Null for no answer. */
-    public void forwardEnded(InstanceKey key, PeerAnswer.Forwarded.@Nullable Result result) {
-        lock.run(() -> forwarding.ended(key, result));
+    /** Becomes the home of an instance that renews here. That write replicates its full registration. */
+    public void takeOver(InstanceKey key, ReplicationCounter why) {
+        lock.run(() -> forwarding.takeOver(key, why));
+    }
+
+    /** Merges the home's newer copy of an instance, and then takes the instance over. */
+    public void pullBack(InstanceKey key, InstanceRecord newer) {
+        lock.run(() -> forwarding.pullBack(key, newer));
     }
 
     /** Renews the instances that a peer forwards because this node is their home. */
@@ -130,10 +131,6 @@ public final class ReplicationProtocol {
         return lock.call(() -> streams.lacking(progress));
     }
 
-    /** Returns one part, of about {@code bytes} bytes, of the records that a peer lacks. */
-    public PeerAnswer.Part part(PeerRequest.Pull pull, int bytes) {
-        return lock.call(() -> pulls.part(pull, bytes));
-    }
 
     /**
      * Merges the part of a pull after {@code from}.
@@ -142,10 +139,7 @@ public final class ReplicationProtocol {
      * @param last whether all other parts were merged before
      */
     public void adopt(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
-        lock.run(() -> {
-            reconciler.agreeOn(part.key());
-            streams.merge(part, from, start, last);
-        });
+        lock.run(() -> streams.merge(part, from, start, last));
     }
 
     public void abandonPull() {
@@ -172,36 +166,13 @@ public final class ReplicationProtocol {
         lock.run(() -> identity.namesakeReported(new NodeId(table.self().name(), incarnation), 0));
     }
 
-    /** Returns the sum over all live records, to start or answer a digest round. */
-    public PeerAnswer.Root root() {
-        return lock.call(() -> reconciler.root());
-    }
 
-    /** Adopts the peer's digest key if it is the smaller one, so that all nodes end up with the same key. */
-    public void agreeOn(DigestKey theirs) {
-        lock.run(() -> reconciler.agreeOn(theirs));
-    }
 
-    public PeerRequest.Buckets buckets() {
-        return lock.call(() -> reconciler.buckets());
-    }
 
-    /** Lists the records of the buckets whose sums differ from the peer's. */
-    public PeerAnswer.Listing list(PeerRequest.Buckets theirs) {
-        return lock.call(() -> reconciler.list(theirs));
-    }
 
-    /** Decides which side is right for each record that differs, and drops records that were deleted at the peer. */
-    public PeerRequest.Repair compare(NodeId peer, PeerAnswer.Listing theirs) {
-        return lock.call(() -> reconciler.compare(peer, theirs));
-    }
 
-    /** Merges what the peer sent and drops what it has deleted, and returns the records that it requests. */
-    public PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
-        return lock.call(() -> reconciler.repair(theirs));
-    }
 
     public void merge(Collection<RegistryRecord> records) {
-        lock.run(() -> reconciler.merge(records));
+        lock.run(() -> streams.merge(records));
     }
 }

@@ -2,18 +2,18 @@ package io.rollcall.replication;
 
 /** The result of a change. Expected results are values; an exception means a bug or broken input. */
 public sealed interface RequestOutcome {
-    /** The change was applied, or was not necessary. */
+    /** 200: the change was applied, or was not necessary. */
     record Done() implements RequestOutcome {}
 
-    /** This node has no such instance, or an older one: the caller must register it. */
-    record Unknown() implements RequestOutcome {}
+    /** 404: this node has no such instance, or an older one: the caller must register it. */
+    record NotFound() implements RequestOutcome {}
 
-    /** This node has a newer statement than the peer that sent the request. */
-    record Newer(LiveInstance held) implements RequestOutcome {}
+    /** 409: this node has a newer statement than the peer that sent the request. */
+    record Conflict(LiveInstance held) implements RequestOutcome {}
 
-    /** This node cannot answer yet, or takes no writes. Another node may. */
+    /** 503: this node cannot answer yet, or takes no writes. Another node may. */
     record NotReady(String why) implements RequestOutcome {}
 
     RequestOutcome DONE = new Done();
-    RequestOutcome UNKNOWN = new Unknown();
+    RequestOutcome NOT_FOUND = new NotFound();
 }

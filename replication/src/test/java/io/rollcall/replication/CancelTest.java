@@ -20,7 +20,7 @@ class CancelTest {
 
     @Test
     void cancel_of_an_unknown_instance_answers_unknown() {
-        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
@@ -33,7 +33,7 @@ class CancelTest {
         assertThat(node.lastChange().action()).isEqualTo(ActionType.DELETED);
         assertThat(node.lastChange().status()).isEqualTo(InstanceStatus.UP);
         assertThat(node.lastChange().lastUpdatedMillis()).isEqualTo(START + 3_000);
-        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
@@ -78,7 +78,7 @@ class CancelTest {
         node.register(up("a"));
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         node.passSeconds(91);
-        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.cancel("a")).isEqualTo(RequestOutcome.NOT_FOUND);
         node.register(up("a"));
         assertThat(node.status("a")).isEqualTo(InstanceStatus.UP);
     }

@@ -20,7 +20,7 @@ class LargeRepairTest {
 
     /** A round that the first opens. */
     private static boolean isEqualAfterRound(Replica opening, Replica answering) {
-        DigestRound round = new DigestRound(opening.protocol(), true);
+        DigestRound round = new DigestRound(new DistroProtocol(opening), true);
         PeerRequest request = round.open();
         while (true) {
             assertThat(PeerCodec.encode(opening.self(), request)).hasSizeLessThan(WireLimits.MESSAGE_BYTES / 2);
@@ -36,11 +36,11 @@ class LargeRepairTest {
 
     private static PeerAnswer answer(Replica answering, PeerRequest request) {
         if (request instanceof PeerRequest.Digest) {
-            return answering.protocol().root();
+            return new DistroProtocol(answering).root();
         }
         return request instanceof PeerRequest.Buckets buckets
-                ? answering.protocol().list(buckets)
-                : answering.protocol().repair((PeerRequest.Repair) request);
+                ? new DistroProtocol(answering).list(buckets)
+                : new DistroProtocol(answering).repair((PeerRequest.Repair) request);
     }
 
     /** Returns the number of rounds until both have the same instances. */

@@ -16,7 +16,7 @@ class MetadataTest {
     @Test
     void metadata_of_an_unknown_instance_answers_unknown() {
         assertThat(node.replica.putMetadata(key("a"), Map.of("k", "v"), RequestOrigin.CLIENT))
-                .isEqualTo(RequestOutcome.UNKNOWN);
+                .isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test

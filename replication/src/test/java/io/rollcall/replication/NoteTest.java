@@ -91,8 +91,8 @@ class NoteTest {
         assertThat(record().stamp()).isEqualTo(stamp);
         node.replica.protocol().merge(ReadStreams.all(second));
         second.replica.protocol().merge(ReadStreams.all(node));
-        assertThat(second.replica.protocol().root())
-                .isEqualTo(node.replica.protocol().root());
+        assertThat(new DistroProtocol(second.replica).root())
+                .isEqualTo(new DistroProtocol(node.replica).root());
         assertThat(node.replica.noted(key("a"))).isNull();
 
         node.replica.protocol().merge(ReadStreams.all(third));

@@ -30,8 +30,8 @@ class OverrideTest {
 
     @Test
     void an_override_of_an_unknown_instance_answers_unknown() {
-        assertThat(node.setStatus("a", OUT_OF_SERVICE)).isEqualTo(RequestOutcome.UNKNOWN);
-        assertThat(node.clearStatus("a", UP)).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.setStatus("a", OUT_OF_SERVICE)).isEqualTo(RequestOutcome.NOT_FOUND);
+        assertThat(node.clearStatus("a", UP)).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
@@ -61,8 +61,8 @@ class OverrideTest {
         node.setStatus("a", DOWN);
         node.passSeconds(4);
         assertThat(node.has("a")).isFalse();
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
-        assertThat(node.setStatus("a", UP)).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
+        assertThat(node.setStatus("a", UP)).isEqualTo(RequestOutcome.NOT_FOUND);
 
         node.register(up("a", 1, 3));
 
@@ -109,7 +109,7 @@ class OverrideTest {
         assertThat(node.said("a").lastDirtyTimestamp()).isEqualTo(START);
         node.replica.setStatus(key("a"), DOWN, OptionalLong.of(START + 7), RequestOrigin.CLIENT);
         assertThat(node.said("a").lastDirtyTimestamp()).isEqualTo(START + 7);
-        assertThat(node.renew("a", START, RequestOrigin.EUREKA_PEER)).isInstanceOf(RequestOutcome.Newer.class);
+        assertThat(node.renew("a", START, RequestOrigin.EUREKA_PEER)).isInstanceOf(RequestOutcome.Conflict.class);
         node.replica.clearStatus(key("a"), UP, OptionalLong.of(START + 9), RequestOrigin.CLIENT);
         assertThat(node.said("a").lastDirtyTimestamp()).isEqualTo(START + 9);
     }
@@ -138,7 +138,7 @@ class OverrideTest {
         node.setStatus("a", OUT_OF_SERVICE);
         node.clearStatus("a", UNKNOWN);
         assertThat(node.status("a")).isEqualTo(UNKNOWN);
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
         node.register(up("a"));
         assertThat(node.status("a")).isEqualTo(UP);
         assertThat(node.renew("a")).isEqualTo(RequestOutcome.DONE);

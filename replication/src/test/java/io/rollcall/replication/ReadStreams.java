@@ -26,7 +26,7 @@ final class ReadStreams {
     }
 
     private static PeerAnswer.Part read(TestNode node) {
-        return node.replica.protocol().part(new PeerRequest.Pull(Vector.EMPTY, false, null), Integer.MAX_VALUE);
+        return new DistroProtocol(node.replica).part(new PeerRequest.Pull(Vector.EMPTY, false, null), Integer.MAX_VALUE);
     }
 
     static InstanceRecord instance(TestNode node, String id) {

@@ -23,21 +23,21 @@ class RenewTest {
 
     @Test
     void renew_of_an_unknown_instance_answers_unknown() {
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
     void renew_of_a_cancelled_instance_answers_unknown() {
         node.register(up("a"));
         node.cancel("a");
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
     void renew_of_an_evicted_instance_answers_unknown() {
         node.register(up("a"));
         node.passSeconds(91);
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
@@ -51,8 +51,8 @@ class RenewTest {
     @Test
     void a_newer_stamp_must_register_again_from_whomever_it_comes() {
         node.register(up("a"));
-        assertThat(node.renew("a", START + 1, RequestOrigin.CLIENT)).isEqualTo(RequestOutcome.UNKNOWN);
-        assertThat(node.renew("a", START + 1, RequestOrigin.EUREKA_PEER)).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a", START + 1, RequestOrigin.CLIENT)).isEqualTo(RequestOutcome.NOT_FOUND);
+        assertThat(node.renew("a", START + 1, RequestOrigin.EUREKA_PEER)).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test
@@ -65,7 +65,7 @@ class RenewTest {
     void a_peer_with_an_older_stamp_gets_the_newer_statement() {
         node.register(up("a"));
         assertThat(node.renew("a", START - 1, RequestOrigin.EUREKA_PEER))
-                .isEqualTo(new RequestOutcome.Newer(node.shown("a")));
+                .isEqualTo(new RequestOutcome.Conflict(node.shown("a")));
     }
 
     @Test
@@ -82,7 +82,7 @@ class RenewTest {
     @Test
     void an_override_that_a_newer_peer_knows_is_taken() {
         node.register(up("a"));
-        assertThat(renewClaiming(NEWER, RequestOrigin.EUREKA_PEER)).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(renewClaiming(NEWER, RequestOrigin.EUREKA_PEER)).isEqualTo(RequestOutcome.NOT_FOUND);
         assertThat(node.status("a")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(node.lastChange().status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
     }
@@ -114,6 +114,6 @@ class RenewTest {
     @Test
     void an_instance_of_unknown_status_must_register_again() {
         node.register(up("a").withStatus(InstanceStatus.UNKNOWN));
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 }

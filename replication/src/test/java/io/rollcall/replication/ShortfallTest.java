@@ -34,7 +34,7 @@ class ShortfallTest {
         Vector seen = small.replica.protocol().vector();
         Cursor after = null;
         do {
-            PeerAnswer.Part part = large.replica.protocol().part(new PeerRequest.Pull(seen, false, after), 1);
+            PeerAnswer.Part part = new DistroProtocol(large.replica).part(new PeerRequest.Pull(seen, false, after), 1);
             small.replica
                     .protocol()
                     .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
@@ -52,9 +52,7 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(small.replica
-                        .protocol()
-                        .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
+        assertThat(new DistroProtocol(small.replica).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
                         .ready())
                 .isFalse();
     }
@@ -64,9 +62,9 @@ class ShortfallTest {
         pull();
 
         PeerAnswer.Listing listing =
-                large.replica.protocol().list(small.replica.protocol().buckets());
-        PeerRequest.Repair repair = small.replica.protocol().compare(large.replica.self(), listing);
-        small.replica.protocol().merge(large.replica.protocol().repair(repair).records());
+                new DistroProtocol(large.replica).list(new DistroProtocol(small.replica).buckets());
+        PeerRequest.Repair repair = new DistroProtocol(small.replica).compare(large.replica.self(), listing);
+        small.replica.protocol().merge(new DistroProtocol(large.replica).repair(repair).records());
 
         assertThat(repair.absent()).isEmpty();
         assertThat(repair.wanted()).hasSize(4);

@@ -28,7 +28,7 @@ class SparsePullTest {
         Cursor next = null;
         int parts = 0;
         do {
-            PeerAnswer.Part part = node.replica.protocol().part(new PeerRequest.Pull(seen, false, next), 1 << 20);
+            PeerAnswer.Part part = new DistroProtocol(node.replica).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
             assertThat(part.next() == null || part.next().isAfter(from(next))).isTrue();
             next = part.next();
             records.addAll(part.records());

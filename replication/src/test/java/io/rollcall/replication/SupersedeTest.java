@@ -55,7 +55,7 @@ class SupersedeTest {
         assertThat(node.has("a")).isFalse();
         assertThat(node.lastChange().action()).isEqualTo(ActionType.DELETED);
         assertThat(ReadStreams.instance(node, "a").reason()).isEqualTo(TombstoneReason.MOVED);
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
 
         long written = node.replica.protocol().lastSeq();
         assertThat(node.replica.supersede(key("a"))).isFalse();
@@ -167,7 +167,7 @@ class SupersedeTest {
         node.merge(buried("a", moved, TombstoneReason.MOVED, new Dot(PEER, 1)));
 
         assertThat(node.has("a")).isFalse();
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
         assertThat(node.replica.counters().of(ReplicationCounter.REFUTED)).isZero();
     }
 
@@ -184,8 +184,8 @@ class SupersedeTest {
         List<RegistryRecord> here = ReadStreams.all(node);
         node.replica.protocol().merge(ReadStreams.all(other));
         other.replica.protocol().merge(here);
-        assertThat(other.replica.protocol().root())
-                .isEqualTo(node.replica.protocol().root());
+        assertThat(new DistroProtocol(other.replica).root())
+                .isEqualTo(new DistroProtocol(node.replica).root());
         assertThat(ReadStreams.all(node)).containsExactlyInAnyOrderElementsOf(ReadStreams.all(other));
         assertThat(ReadStreams.all(node)).noneMatch(RegistryRecord::isLive);
     }

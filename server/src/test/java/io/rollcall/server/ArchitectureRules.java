@@ -182,8 +182,6 @@ final class ArchitectureRules {
             "io.rollcall.client.loop.ThreadLoop",
             "io.rollcall.client.RealEnvironment",
             "io.rollcall.raft.link.LinkThreads",
-            // Only for a benchmark.
-            "io.rollcall.raft.Timeline",
             // Deadlines of connections, which Grizzly keeps by the same clock.
             "io.rollcall.server.platform.http.wire.StrictCodec",
             "io.rollcall.server.platform.http.HttpServer",

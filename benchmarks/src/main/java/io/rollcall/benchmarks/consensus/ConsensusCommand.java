@@ -18,19 +18,11 @@ public final class ConsensusCommand {
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
         String what = arguments.length == 0 ? "" : arguments[0];
-        Map<String, String> defaults =
-                switch (what) {
-                    case "writes", "timeline", "failover", "restart" -> Map.of();
-                    case "aging" -> Map.of("--seconds", "2");
-                    case "rare" -> Map.of("--seconds", "60");
-                    case "idle" -> Map.of("--seconds", "30", "--entries", "100");
-                    case "calm" -> Map.of("--seconds", "10", "--rounds", "3");
-                    default ->
-                        throw new IllegalArgumentException(
-                                "consensus what: writes, aging, rare, timeline, failover, restart, idle or calm");
-                };
+        if (!List.of("writes", "failover", "restart").contains(what)) {
+            throw new IllegalArgumentException("consensus what: writes, failover or restart");
+        }
         ConsensusSettings settings =
-                Flags.read(ConsensusSettings.class, List.of(arguments).subList(1, arguments.length), defaults);
+                Flags.read(ConsensusSettings.class, List.of(arguments).subList(1, arguments.length), Map.of());
         TimeLimit.set(LONGEST);
         String machine = Machine.describe();
         String command = "consensus " + String.join(" ", arguments);
@@ -39,13 +31,8 @@ public final class ConsensusCommand {
         TableReport report = new TableReport(command, machine);
         switch (what) {
             case "writes" -> Writes.run(settings, report);
-            case "aging" -> Aging.run(settings, report);
-            case "rare" -> RareWrites.run(settings, report);
-            case "timeline" -> WriteTimeline.run(settings, report);
             case "failover" -> Failover.run(settings, report);
-            case "restart" -> Restart.run(settings, report);
-            case "idle" -> Idle.run(settings, report);
-            default -> EphemeralTraffic.run(settings, report);
+            default -> Restart.run(settings, report);
         }
         if (!settings.json().isEmpty()) {
             report.write(Path.of(settings.json()));

@@ -15,14 +15,11 @@ import java.util.List;
  * @param beforeJvm takes the place of {@code jvm} for the side {@code before}; empty for the same flags
  * @param dir parent of all data directories; empty for the system's temporary directory
  * @param json file for the figures as JSON; empty for none
- * @param drawing file for the drawing of {@code timeline}, an SVG; empty for none
  * @param etcd the etcd program
  * @param sides what is measured
  * @param writers numbers of concurrent writers, measured in turn
- * @param age for {@code aging}: seconds after which no further period begins
  * @param warmUp seconds before the measurement; a JVM that still compiles is several times slower
  * @param fault for {@code failover}: what happens to the leader, {@code kill} or {@code freeze}
- * @param rate ephemeral requests a second
  * @param writes persistent writes a second beside other traffic
  */
 public record ConsensusSettings(
@@ -32,18 +29,15 @@ public record ConsensusSettings(
         @Default(value = "", separator = " ") List<String> beforeJvm,
         @Default("") String dir,
         @Default("") String json,
-        @Default("") String drawing,
         @Default("etcd") String etcd,
         @Default("rollcall,grpc,gateway") List<String> sides,
         @Default("1,16,64") List<Integer> writers,
-        @Default("1800") int age,
         @Default("60") int warmUp,
         @Default("5") int seconds,
         @Default("5") int rounds,
         @Default("20") int tries,
         @Default("kill") String fault,
         @Default("100000") int entries,
-        @Default("600") int rate,
         @Default("100") int writes) {
     /** The JVM flags of each node. */
     List<String> flags() throws IOException {
@@ -65,8 +59,8 @@ public record ConsensusSettings(
 
     private ConsensusSettings with(Path jar, List<String> flags) {
         return new ConsensusSettings(
-                jar, before, flags, beforeJvm, dir, json, drawing, etcd, sides, writers, age, warmUp, seconds, rounds,
-                tries, fault, entries, rate, writes);
+                jar, before, flags, beforeJvm, dir, json, etcd, sides, writers, warmUp, seconds, rounds,
+                tries, fault, entries, writes);
     }
 
     Duration window() {

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Rollcall nodes, with or without persistent entries. */
+/** Rollcall nodes with persistent entries. */
 final class RollcallGroup implements Group {
     private final Path directory;
     private final Cluster cluster;
@@ -33,11 +33,7 @@ final class RollcallGroup implements Group {
         /** All nodes. */
         ALL,
         /** A single node without configured members. */
-        ALONE,
-        /** Each node and two that do not exist, so that there is never a quorum. */
-        GHOSTS,
-        /** No data directory, and so no persistent entries. */
-        NONE
+        ALONE
     }
 
     private RollcallGroup(Path directory, Cluster cluster, List<String> names) {
@@ -49,15 +45,12 @@ final class RollcallGroup implements Group {
     /** Starts the nodes and waits until they are connected. There are no persistent entries yet. */
     static RollcallGroup start(ConsensusSettings settings, Members members) throws IOException {
         Path directory = Files.createTempDirectory(settings.directory(), "rollcall-data-");
-        List<Integer> ports = Ports.free(3 * Cluster.NAMES.size());
+        List<Integer> ports = Ports.free(Cluster.NAMES.size());
         List<String> names = members == Members.ALONE ? Cluster.NAMES.subList(0, 1) : Cluster.NAMES;
         Function<String, List<String>> extraArguments = name -> {
-            List<String> arguments = new ArrayList<>();
-            if (members != Members.NONE) {
-                arguments.addAll(List.of("--data-dir", directory.resolve(name).toString()));
-            }
-            if (members == Members.ALL || members == Members.GHOSTS) {
-                arguments.addAll(List.of("--raft.members", list(name, members, ports)));
+            List<String> arguments = new ArrayList<>(List.of("--data-dir", directory.resolve(name).toString()));
+if (members == Members.ALL) {
+                arguments.addAll(List.of("--raft.members", list(ports)));
             }
             return arguments;
         };
@@ -70,14 +63,10 @@ final class RollcallGroup implements Group {
         return new RollcallGroup(directory, cluster, names);
     }
 
-    /** The value of {@code raft.members} for one node. Members that do not exist get closed ports. */
-    private static String list(String self, Members members, List<Integer> ports) {
-        int own = Cluster.NAMES.indexOf(self);
+    /** The value of {@code raft.members}. */
+    private static String list(List<Integer> ports) {
         return IntStream.range(0, Cluster.NAMES.size())
-                .mapToObj(i -> members == Members.ALL || i == own
-                        ? Cluster.NAMES.get(i) + "@127.0.0.1:" + ports.get(i)
-                        : "ghost-" + Cluster.NAMES.get(i) + "@127.0.0.1:"
-                                + ports.get(Cluster.NAMES.size() + 2 * own + (i > own ? i - 1 : i)))
+                .mapToObj(i -> Cluster.NAMES.get(i) + "@127.0.0.1:" + ports.get(i))
                 .collect(Collectors.joining(","));
     }
 

@@ -126,7 +126,4 @@ public final class Visibility {
         return fromAnswered;
     }
 
-    public double pollsOfEach() {
-        return (double) polls.get() / fromSent.getTotalCount();
-    }
 }

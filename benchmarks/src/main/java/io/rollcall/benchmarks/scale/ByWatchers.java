@@ -8,7 +8,6 @@ import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.Request;
-import io.rollcall.benchmarks.watch.Crowd;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

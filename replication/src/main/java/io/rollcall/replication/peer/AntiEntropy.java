@@ -1,6 +1,7 @@
 package io.rollcall.replication.peer;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.DistroProtocol;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.List;
@@ -28,7 +29,7 @@ final class AntiEntropy {
             return;
         }
         comparing = true;
-        DigestRound round = new DigestRound(replica.protocol(), link.equals(suspect));
+        DigestRound round = new DigestRound(new DistroProtocol(replica), link.equals(suspect));
         step(link, round, round.open());
     }
 

@@ -1,7 +1,7 @@
 package io.rollcall.replication.peer;
 
 import io.rollcall.replication.ReplicationCounter;
-import io.rollcall.replication.ReplicationProtocol;
+import io.rollcall.replication.DistroProtocol;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
@@ -15,11 +15,11 @@ import io.rollcall.replication.wire.PeerRequest;
  * <p>A state machine without clock or I/O: it receives each answer and returns the next step.
  */
 public final class DigestRound {
-    private final ReplicationProtocol mine;
+    private final DistroProtocol mine;
     private final boolean drillsDown;
 
     /** @param drillsDown whether to examine a difference */
-    public DigestRound(ReplicationProtocol mine, boolean drillsDown) {
+    public DigestRound(DistroProtocol mine, boolean drillsDown) {
         this.mine = mine;
         this.drillsDown = drillsDown;
     }

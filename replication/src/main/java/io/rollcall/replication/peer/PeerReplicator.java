@@ -1,5 +1,8 @@
 package io.rollcall.replication.peer;
 
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.Replica;
@@ -29,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class PeerReplicator {
+    /**
+     * The HTTP header, with the value {@code true}, of every request to a peer. The receiver applies such a request and
+     * does not replicate it again.
+     */
+    public static final String REPLICATION_HEADER = "X-Replication";
+
     private static final Duration FINISH_POLL = Duration.ofMillis(10);
 
     private final Replica replica;
@@ -69,8 +78,25 @@ public final class PeerReplicator {
                 writes.offer(write);
             }
         });
-        replica.protocol().onForward(new RenewalForwarder(replica, links, loop, settings.forwardTimeout())::offer);
+        replica.protocol().onForward(new RenewalForwarder(links, loop, settings.forwardTimeout(), this::homeAnswered)::offer);
         replica.protocol().onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
+    }
+
+    /** Acts on the home's answer to a forwarded renewal; null if there is none. */
+    private void homeAnswered(InstanceKey key, @Nullable Result answer) {
+        if (answer instanceof Result.Renewed) {
+            replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
+        } else if (answer instanceof Result.NotFound) {
+            // 404: the peer lacks the instance, or has an older one. It gets the full registration.
+            replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
+            replica.protocol().takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
+        } else if (answer instanceof Result.Conflict conflict) {
+            // 409: the peer has a newer copy, which replaces the one here.
+            replica.counters().count(ReplicationCounter.FORWARD_NEWER);
+            replica.protocol().pullBack(key, conflict.held());
+        } else {
+            replica.protocol().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
+        }
     }
 
     private void claim(NodeId home, PeerRequest.Claims claims) {

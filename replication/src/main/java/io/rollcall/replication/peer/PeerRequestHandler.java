@@ -2,6 +2,7 @@ package io.rollcall.replication.peer;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.BatchResult;
+import io.rollcall.replication.DistroProtocol;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
@@ -20,7 +21,8 @@ final class PeerRequestHandler {
     private static final Duration ON_THEIR_WAY = Duration.ofMillis(300);
 
     private final Replica replica;
-    private final PeerLinks links;
+    private final DistroProtocol distro;
+private final PeerLinks links;
     private final Synchronizer synchronizer;
     private final Loop loop;
     private final int partBytes;
@@ -34,7 +36,8 @@ final class PeerRequestHandler {
             int partBytes,
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
         this.replica = replica;
-        this.links = links;
+        this.distro = new DistroProtocol(replica);
+this.links = links;
         this.synchronizer = synchronizer;
         this.loop = loop;
         this.partBytes = partBytes;
@@ -54,13 +57,13 @@ final class PeerRequestHandler {
         links.requested(sender);
         return switch (kind) {
             case BATCH -> receive(sender, (PeerRequest.Batch) request);
-            case PULL -> replica.protocol().part((PeerRequest.Pull) request, partBytes);
+            case PULL -> distro.part((PeerRequest.Pull) request, partBytes);
             case DIGEST -> {
-                replica.protocol().agreeOn(((PeerRequest.Digest) request).key());
-                yield replica.protocol().root();
+                distro.agreeOn(((PeerRequest.Digest) request).key());
+                yield distro.root();
             }
-            case BUCKETS -> replica.protocol().list((PeerRequest.Buckets) request);
-            case REPAIR -> replica.protocol().repair((PeerRequest.Repair) request);
+            case BUCKETS -> distro.list((PeerRequest.Buckets) request);
+            case REPAIR -> distro.repair((PeerRequest.Repair) request);
             case FORWARD -> replica.protocol().forwarded(sender, (PeerRequest.Forward) request);
             case CLAIM -> replica.protocol().claimed(sender, (PeerRequest.Claims) request);
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);

@@ -1,5 +1,7 @@
 package io.rollcall.replication.peer;
 
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.Replica;
@@ -16,8 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Forwards renewals to the homes of their instances, in batches. The client already has its answer. The home's answer
- * decides whether this node takes the instance over: it does after 404, 409, or no answer.
+ * Forwards renewals to the homes of their instances, in batches. The client already has its answer.
  *
  * <p>Any thread may call {@link #offer}; the rest is confined to the replicator's loop.
  */
@@ -27,15 +28,17 @@ final class RenewalForwarder {
 
     private static final int MAX_BATCH = 500;
 
-    private final Replica replica;
+    
     private final PeerLinks links;
     private final Loop loop;
     private final Duration timeout;
+private final BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers;
     private final ConcurrentLinkedQueue<InstanceRecord> offered = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    RenewalForwarder(Replica replica, PeerLinks links, Loop loop, Duration timeout) {
-        this.replica = replica;
+    /** @param answers receives the home's answer to each renewal; null if there is none in time */
+RenewalForwarder(PeerLinks links, Loop loop, Duration timeout, BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers) {
+this.answers = answers;
         this.links = links;
         this.loop = loop;
         this.timeout = timeout;
@@ -91,7 +94,7 @@ final class RenewalForwarder {
         boolean complete = results.size() == request.renewals().size();
         for (int i = 0; i < request.renewals().size(); i++) {
             InstanceKey key = request.renewals().get(i).key();
-            replica.protocol().forwardEnded(key, complete ? results.get(i) : null);
+            answers.accept(key, complete ? results.get(i) : null);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.replication.wire;
 
+import io.rollcall.replication.record.Bucket;
+import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.client.model.InstanceKey;
 import org.jspecify.annotations.Nullable;
 
@@ -10,4 +12,9 @@ public record Cursor(int bucket, @Nullable InstanceKey after) {
                 ? bucket > other.bucket
                 : after != null && (other.after == null || after.compareTo(other.after) > 0);
     }
+
+/** Whether a record comes after this position. */
+public boolean precedes(RegistryRecord record) {
+return new Cursor(Bucket.of(record.key()), record.key()).isAfter(this);
+}
 }

@@ -197,18 +197,18 @@ public sealed interface PeerAnswer {
             record Renewed() implements Result {}
 
             /** 404: the instance is unknown, or the answering node is no longer its home. */
-            record Unknown() implements Result {}
+            record NotFound() implements Result {}
 
             /** 409: the answering node has a newer copy, which it returns. */
-            record Newer(InstanceRecord held) implements Result {}
+            record Conflict(InstanceRecord held) implements Result {}
 
             private static Result read(MessageReader in) throws IOException {
                 return switch (in.index("result", 3)) {
                     case 0 -> new Renewed();
-                    case 1 -> new Unknown();
+                    case 1 -> new NotFound();
                     default -> {
                         if (RecordLayout.read(in) instanceof InstanceRecord held) {
-                            yield new Newer(held);
+                            yield new Conflict(held);
                         }
                         throw in.refusal("an override stands where an instance should");
                     }
@@ -216,9 +216,9 @@ public sealed interface PeerAnswer {
             }
 
             private void write(MessageWriter out) throws IOException {
-                int number = this instanceof Renewed ? 0 : this instanceof Unknown ? 1 : 2;
+                int number = this instanceof Renewed ? 0 : this instanceof NotFound ? 1 : 2;
                 out.constant("result", number, getClass().getSimpleName());
-                if (this instanceof Newer newer) {
+                if (this instanceof Conflict newer) {
                     RecordLayout.write(newer.held, out);
                 }
             }

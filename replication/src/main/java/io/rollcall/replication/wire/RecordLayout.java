@@ -80,8 +80,7 @@ final class RecordLayout {
             throw new IllegalArgumentException(
                     "the statement has " + members.length + " bytes, more than " + WireLimits.STATEMENT_BYTES);
         }
-        EncodedInstance scanned = StatementScanner.scan(key, members, status, lease);
-        EncodedInstance encoded = scanned == null ? EncodedInstance.restored(key, members, status, lease) : scanned;
+        EncodedInstance encoded = EncodedInstance.restored(key, members, status, lease);
         if (encoded.contentHash() != version.contentHash()) {
             throw new IllegalArgumentException("the statement has another hash than its version says");
         }

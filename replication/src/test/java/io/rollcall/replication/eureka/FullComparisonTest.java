@@ -104,7 +104,7 @@ class FullComparisonTest {
 
         // Its renewals, which the Eureka server replicates, bring it back.
         assertThat(rig.replica.renew(key("silent"), OptionalLong.of(START), null, RequestOrigin.EUREKA_PEER))
-                .isEqualTo(RequestOutcome.UNKNOWN);
+                .isEqualTo(RequestOutcome.NOT_FOUND);
         rig.replica.register(registered(up("silent", 0)), RequestOrigin.EUREKA_PEER);
         assertThat(rig.replica.get(key("silent"))).isNotNull();
     }

@@ -1,5 +1,6 @@
 package io.rollcall.replication.mutants;
 
+import java.util.stream.Stream;
 import io.rollcall.replication.sim.Bias;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ record Mutant(String name, String meaning, Bias bias, int seeds, List<Patch> fau
     /**
      * A change of one file.
      *
-     * @param file below the package of the replication
+     * @param file the name of a source file, without its folder
      * @param old stands there exactly once, with any white space where there is some here
      */
     record Patch(String file, String old, String replacement) {
@@ -90,7 +91,7 @@ record Mutant(String name, String meaning, Bias bias, int seeds, List<Patch> fau
         patches.addAll(hiding);
         for (Patch patch : patches) {
             String before = sources.get(patch.file);
-            String text = before == null ? Files.readString(root.resolve(patch.file)) : before;
+            String text = before == null ? Files.readString(find(root, patch.file)) : before;
             List<MatchResult> places = patch.place().matcher(text).results().toList();
             if (places.size() != 1) {
                 throw new IllegalStateException(
@@ -101,4 +102,10 @@ record Mutant(String name, String meaning, Bias bias, int seeds, List<Patch> fau
         }
         return sources;
     }
+
+private static Path find(Path root, String name) throws IOException {
+try (Stream<Path> files = Files.walk(root)) {
+return files.filter(file -> file.endsWith(name)).findFirst().orElseThrow(() -> new IllegalStateException("there is no " + name));
+}
+}
 }

@@ -16,7 +16,7 @@ final class PlantedFaults {
             "if (mine != null && theirs == null) {");
 
     private static final Mutant.Patch FULL_COPIES = new Mutant.Patch(
-            "record/RecordTable.java",
+            "RecordTable.java",
             "return streams.entrySet().stream() .anyMatch(entry -> seen.of(entry.getKey()) < entry.getValue().floor());",
             "return false;");
 
@@ -25,9 +25,9 @@ final class PlantedFaults {
             new Mutant.Patch("RecordMerger.java", "&& tombstone.isRefutable()", "&& tombstone.reason() == null");
 
     private static final Mutant.Patch ANSWERS_MINDED = new Mutant.Patch(
-            "peer/RenewalForwarder.java",
+            "RenewalForwarder.java",
             "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) {",
-            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) { if (replica != null) { return; }");
+            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) { if (loop != null) { return; }");
 
     private PlantedFaults() {}
 
@@ -43,20 +43,20 @@ final class PlantedFaults {
                 Mutant.of(
                                 "merge-takes-equal-versions",
                                 ">= for >: of two records of one version, the one that comes last stays",
-                                "record/InstanceRecord.java",
+                                "InstanceRecord.java",
                                 "return order(version, dot, that.version, that.dot) > 0;",
                                 "return version.compareTo(that.version) >= 0;")
                         .in(Bias.BURIED_APART),
                 Mutant.of(
                         "override-takes-equal-stamps",
                         ">= for >: of two overrides of one stamp, the one that comes last stays",
-                        "record/OverrideRecord.java",
+                        "OverrideRecord.java",
                         "return ORDER.compare(this, (OverrideRecord) other) > 0;",
                         "return stamp >= ((OverrideRecord) other).stamp;"),
                 Mutant.of(
                         "override-order-ignores-stamps",
                         "an operator's newer word does not beat the older",
-                        "record/OverrideRecord.java",
+                        "OverrideRecord.java",
                         "Comparator.comparingLong(OverrideRecord::stamp)",
                         "Comparator.<OverrideRecord>comparingLong(record -> 0)"),
                 Mutant.of(
@@ -68,13 +68,13 @@ final class PlantedFaults {
                 Mutant.of(
                         "epoch-not-raised",
                         "a move is no later than what it moves",
-                        "record/Version.java",
+                        "Version.java",
                         "epoch + 1, tombstone",
                         "epoch, tombstone"),
                 Mutant.of(
                         "cancel-loses-to-its-own-life",
                         "a cancel does not beat the registration that it cancels",
-                        "record/Version.java",
+                        "Version.java",
                         ".thenComparing(Version::cancelled)",
                         ".thenComparing(Version::cancelled, java.util.Comparator.reverseOrder())"),
                 Mutant.of(
@@ -105,32 +105,32 @@ final class PlantedFaults {
                                 "if (last) { start.reached()",
                                 "{ start.reached()")
                         .without(
-                                "peer/PeerRequestHandler.java",
+                                "PeerRequestHandler.java",
                                 "part((PeerRequest.Pull) request, partBytes)",
                                 "part((PeerRequest.Pull) request, 400)"),
                 Mutant.of(
                                 "pull-counts-its-last-part",
                                 "what the last part counts was written after the first was cut",
-                                "peer/Puller.java",
+                                "Puller.java",
                                 "start.least(part.upTo())",
                                 "part.upTo()")
                         .without(
-                                "peer/PeerRequestHandler.java",
+                                "PeerRequestHandler.java",
                                 "part((PeerRequest.Pull) request, partBytes)",
                                 "part((PeerRequest.Pull) request, 400)"),
                 Mutant.of(
                         "lane-dropped-without-gap",
                         "a lane that was dropped goes on as if nothing were missing",
-                        "peer/PeerLane.java",
+                        "Outbox.java",
                         "sent = offered; sending = offered; return held;",
                         "sending = offered; return held;"),
                 Mutant.of(
                                 "coalesced-late",
                                 "a newer write goes to the end, and the older one's place counts as sent",
-                                "peer/PeerLane.java",
+                                "Outbox.java",
                                 "waiting.put(taken, new QueuedWrite(write.record(), known, acceptedAt)); return false;",
                                 "waiting.remove(taken); waiting.put(seq, new QueuedWrite(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
-                        .without("peer/PeerLane.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
+                        .without("Outbox.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
                 Mutant.of(
                         "one-too-far",
                         "a push counts for one write more than it covers",
@@ -140,26 +140,26 @@ final class PlantedFaults {
                 Mutant.of(
                         "failed-batch-forgotten",
                         "what was in a batch that did not arrive is not sent again",
-                        "peer/PeerLane.java",
+                        "Outbox.java",
                         "TreeMap<Long, QueuedWrite> back = inFlight;",
                         "TreeMap<Long, QueuedWrite> back = new TreeMap<>();"),
                 Mutant.of(
                                 "batch-counts-what-waits",
                                 "a batch says that it goes up to what waits behind it",
-                                "peer/PeerLane.java",
+                                "Outbox.java",
                                 "sending = waiting.isEmpty() ? offered : waiting.firstKey() - 1;",
                                 "sending = offered;")
-                        .without("peer/PeerLane.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
+                        .without("Outbox.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
                 Mutant.of(
                         "pulls-side-by-side",
                         "a pull begins while another runs",
-                        "peer/Synchronizer.java",
+                        "Synchronizer.java",
                         "link != null && !puller.isRunning() &&",
                         "link != null &&"),
                 Mutant.of(
                         "forwarded-twice",
                         "each batch goes to its peer twice",
-                        "peer/WriteSender.java",
+                        "WriteSender.java",
                         "send(link, link.lane.take());",
                         "PeerRequest.Batch batch = link.lane.take(); send(link, batch); send(link, batch);"),
                 Mutant.of(
@@ -209,7 +209,7 @@ final class PlantedFaults {
                 Mutant.of(
                                 "floor-not-raised",
                                 "nobody knows that a tombstone was collected",
-                                "record/RecordTable.java",
+                                "RecordTable.java",
                                 "stream.raiseFloor(record.dot().seq());",
                                 "")
                         .in(Bias.APART)
@@ -270,7 +270,7 @@ final class PlantedFaults {
                                 "return part.upTo().covers(ours.dot());")
                         .in(Bias.FORGOTTEN)
                         .without(
-                                "peer/AntiEntropy.java",
+                                "AntiEntropy.java",
                                 "if (comparing || link == null ||",
                                 "if (replica != null || comparing || link == null ||")
                         .within(1_500),
@@ -289,14 +289,14 @@ final class PlantedFaults {
                 Mutant.of(
                                 "vouch-without-its-seq",
                                 "a vouch renews what the home has buried meanwhile",
-                                "lease/Vouches.java",
+                                "Vouches.java",
                                 "if (seq <= reached) {",
                                 "if (seq >= 0) {")
                         .in(Bias.NARROW),
                 Mutant.of(
                                 "relayed-beats-are-life",
                                 "an old beat that is passed on makes a dead home younger",
-                                "lease/Vouches.java",
+                                "Vouches.java",
                                 "if (!rising && !sender.equals(home)) {",
                                 "if (now < 0) {")
                         .in(Bias.APART),
@@ -317,20 +317,20 @@ final class PlantedFaults {
                 Mutant.of(
                         "home-does-not-move",
                         "a node that takes an instance over names its former home",
-                        "record/Version.java",
+                        "Version.java",
                         "tombstone, contentHash, newHome);",
                         "tombstone, contentHash, home);"),
                 Mutant.of(
                                 "forwarded-not-renewed",
                                 "the home says that it renewed, and did not",
-                                "RenewalForwarding.java",
+                                "TakeoverRules.java",
                                 "if (ours && instance != null && identity.fenced() == null && state.leases().renew(instance.lease(), state.now())) {",
                                 "if (ours && instance != null && identity.fenced() == null) {")
                         .without(EVICTIONS_REFUTED),
                 Mutant.of(
                                 "not-forwarded",
                                 "a renewal elsewhere stays there",
-                                "RenewalForwarding.java",
+                                "TakeoverRules.java",
                                 "forwarder.accept(record);",
                                 "")
                         .without(EVICTIONS_REFUTED),
@@ -373,7 +373,7 @@ final class PlantedFaults {
                 Mutant.of(
                                 "refusal-taken-for-silence",
                                 "who died with a process that ended stays listed beyond its lease",
-                                "peer/PeerLinks.java",
+                                "PeerLinks.java",
                                 "case REFUSED -> replica.protocol().refused(node);",
                                 "case REFUSED -> replica.protocol().silenced(node);")
                         .in(Bias.SILENT),
@@ -421,7 +421,7 @@ final class PlantedFaults {
                 Mutant.of(
                         "ready-before-it-knows",
                         "a node serves before its first sync has ended",
-                        "peer/PeerReplicator.java",
+                        "PeerReplicator.java",
                         "if (configured) { replica.synced(false); }",
                         ""));
     }

@@ -117,7 +117,7 @@ final class FleetClient {
         }
         OptionalLong known = nature.sendsStamp ? OptionalLong.of(dirty) : OptionalLong.empty();
         RequestOutcome outcome = call("renew", true, replica -> replica.renew(key, known, null, RequestOrigin.CLIENT));
-        if (outcome instanceof RequestOutcome.Unknown) {
+        if (outcome instanceof RequestOutcome.NotFound) {
             if (nature.sendsStamp) {
                 dirty = nextStamp();
             }
@@ -230,7 +230,7 @@ final class FleetClient {
             RequestOutcome outcome = handle(life.replica(), request);
             trace.line(() -> key.id() + " " + what + " at " + life + ": " + outcome);
             boolean known = outcome instanceof RequestOutcome.Done
-                    || (outcome instanceof RequestOutcome.Unknown && doors.isReady(life));
+                    || (outcome instanceof RequestOutcome.NotFound && doors.isReady(life));
             if (known && !doors.losesAnswer()) {
                 machine = each;
                 if (outcome instanceof RequestOutcome.Done) {

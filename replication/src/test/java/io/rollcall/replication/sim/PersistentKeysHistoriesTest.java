@@ -50,7 +50,7 @@ class PersistentKeysHistoriesTest {
         isSuperseded(story, "k");
 
         // The node that does not know this yet answers 404 to the client, which then registers again.
-        assertThat(story.renew(late, "k")).isEqualTo(RequestOutcome.UNKNOWN);
+        assertThat(story.renew(late, "k")).isEqualTo(RequestOutcome.NOT_FOUND);
         assertThat(story.register(late, "k", Story.START, "again")).isEqualTo(RequestOutcome.DONE);
         assertThat(story.shows(late, "k")).isTrue();
         story.pass(1);

@@ -306,7 +306,7 @@ class SilentHomeHistoriesTest {
         goDark();
         story.pass(100);
         List<ReaderPosition> standing = new ArrayList<>();
-        story.replica(one).readSnapshot(moment -> standing.add(moment.position()));
+        story.replica(one).readLocked(moment -> standing.add(moment.position()));
         assertThat(missed(other, standing.get(0))).isEqualTo(new MissedChanges.These(Set.of()));
 
         story.pass(HELD - 95);
@@ -318,7 +318,7 @@ class SilentHomeHistoriesTest {
 
     private MissedChanges missed(Machine machine, ReaderPosition past) {
         List<MissedChanges> missed = new ArrayList<>();
-        story.replica(machine).readSnapshot(moment -> missed.add(moment.since(past, 100)));
+        story.replica(machine).readLocked(moment -> missed.add(moment.since(past, 100)));
         return missed.get(0);
     }
 

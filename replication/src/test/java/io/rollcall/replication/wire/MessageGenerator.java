@@ -179,8 +179,8 @@ public final class MessageGenerator {
     private PeerAnswer.Forwarded.Result result() {
         return switch (random.nextInt(3)) {
             case 0 -> new PeerAnswer.Forwarded.Result.Renewed();
-            case 1 -> new PeerAnswer.Forwarded.Result.Unknown();
-            default -> new PeerAnswer.Forwarded.Result.Newer(instance());
+            case 1 -> new PeerAnswer.Forwarded.Result.NotFound();
+            default -> new PeerAnswer.Forwarded.Result.Conflict(instance());
         };
     }
 

@@ -87,7 +87,7 @@ public final class PersistentOperations {
             }
             LiveInstance live = replica.get(key);
             if (live == null || mode == Mode.EPHEMERAL) {
-                return new ChangeResult.Ephemeral(live == null ? RequestOutcome.UNKNOWN : RequestOutcome.DONE);
+                return new ChangeResult.Ephemeral(live == null ? RequestOutcome.NOT_FOUND : RequestOutcome.DONE);
             }
             Instance adopted = committed(live.encoded().instance(), null);
             return new ChangeResult.Persistent(entries.propose(Command.adopt(adopted)));

@@ -141,7 +141,7 @@ public final class Registry {
             return RequestOutcome.DONE;
         }
         RequestOutcome outcome = replica.renew(key, dirty, claimed, origin);
-        if (outcome instanceof RequestOutcome.Newer) {
+        if (outcome instanceof RequestOutcome.Conflict) {
             history.add(
                     key,
                     EventType.CONFLICT,

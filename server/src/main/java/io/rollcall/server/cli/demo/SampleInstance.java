@@ -73,7 +73,7 @@ final class SampleInstance {
             nextRenewal = now + renewalNanos;
             RequestOutcome outcome = registry.renew(
                     stated.key(), OptionalLong.of(stated.lastDirtyTimestamp()), null, RequestOrigin.CLIENT);
-            if (outcome instanceof RequestOutcome.Unknown) {
+            if (outcome instanceof RequestOutcome.NotFound) {
                 register(now);
             }
         }

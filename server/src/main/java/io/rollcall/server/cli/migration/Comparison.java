@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
@@ -55,8 +56,7 @@ final class Comparison {
             byKey.merge(
                     instance.key(),
                     instance,
-                    (one, other) -> one.instance().lastDirtyTimestamp()
-                                    > other.instance().lastDirtyTimestamp()
+                    (one, other) -> DirtyCheck.of(other.instance().lastDirtyTimestamp(), one.instance().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
                             ? one
                             : other);
         }

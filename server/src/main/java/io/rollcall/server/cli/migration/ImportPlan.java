@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
@@ -47,9 +48,9 @@ record ImportPlan(
         String refusal = refusal(instance, nowMillis);
         if (refusal != null) {
             refused.put(instance.key(), refusal);
-        } else if (held == null || dirty(held) < dirty(instance)) {
+        } else if (held == null || DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.NEWER_404) {
             bring.add(instance);
-        } else if (dirty(held) > dirty(instance)) {
+        } else if (DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.OLDER_409) {
             left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
         } else {
             Set<String> names = Comparison.differing(Comparison.fields(held), Comparison.fields(instance));

@@ -142,7 +142,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
         if (outcome instanceof RequestOutcome.Done) {
             return Response.ok().build();
         }
-        if (outcome instanceof RequestOutcome.Newer newer) {
+        if (outcome instanceof RequestOutcome.Conflict newer) {
             Rendering.Format format = Negotiation.instanceFormat(accept);
             return Negotiation.response(409, reader.instance(newer.held(), format), format);
         }

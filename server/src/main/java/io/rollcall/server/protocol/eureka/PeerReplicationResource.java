@@ -149,7 +149,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
         if (outcome instanceof RequestOutcome.NotReady) {
             return Result.NOT_READY;
         }
-        return outcome instanceof RequestOutcome.Newer newer
+        return outcome instanceof RequestOutcome.Conflict newer
                 ? new Result(409, newer.held().key())
                 : Result.NOT_FOUND;
     }

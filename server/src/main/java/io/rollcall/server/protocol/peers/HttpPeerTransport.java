@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.replication.peer.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
@@ -124,7 +125,7 @@ public final class HttpPeerTransport implements PeerTransport {
         if (!body.encoding().isEmpty()) {
             headers.put("Content-Encoding", body.encoding());
         }
-        headers.put("X-Replication", "true");
+        headers.put(PeerReplicator.REPLICATION_HEADER, "true");
         headers.put("x-netflix-discovery-replication", "true");
         headers.put(PeerHeaders.NODE, sender.toString());
         headers.put(

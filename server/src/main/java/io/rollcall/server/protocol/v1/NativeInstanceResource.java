@@ -230,7 +230,7 @@ public final class NativeInstanceResource {
             if (outcome instanceof RequestOutcome.NotReady not) {
                 return Problem.notReady(not.why()).response();
             }
-            return outcome instanceof RequestOutcome.Unknown
+            return outcome instanceof RequestOutcome.NotFound
                     ? missing()
                     : Response.noContent().build();
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.history;
 
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.InstanceEventListener;
@@ -99,7 +100,7 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (old != status) {
             return "changed from " + old + " to " + status;
         }
-        return now.version().dirty() > before.version().dirty() ? "registered again" : "changed its data";
+        return DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404 ? "registered again" : "changed its data";
     }
 
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before) {

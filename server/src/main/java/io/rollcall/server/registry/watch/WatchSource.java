@@ -77,7 +77,7 @@ public final class WatchSource {
     Round capture(CatchUp catchUp, long minute) {
         Round[] captured = new Round[1];
         long number = ++rounds;
-        replica.readSnapshot(snapshot -> {
+        replica.readLocked(snapshot -> {
             catchUp.find(snapshot);
             ReaderPosition position = snapshot.position();
             // Last, so that a failure above does not lose the changed keys.

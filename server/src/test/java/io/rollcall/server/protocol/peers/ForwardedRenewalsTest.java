@@ -122,7 +122,7 @@ class ForwardedRenewalsTest {
     @Test
     void at_404_the_instance_is_registered_again_here() {
         nodes.registerAtOdd(id);
-        answers(new Result.Unknown());
+        answers(new Result.NotFound());
 
         nodes.renewAtNode(id);
 
@@ -137,7 +137,7 @@ class ForwardedRenewalsTest {
         nodes.muteOdd();
         nodes.odd.register(OddCluster.instance(id, DIRTY + 1_000, "second"), RequestOrigin.CLIENT);
         // The home answers this if its push to n was lost.
-        answers(new Result.Newer(nodes.oddRecord(id)));
+        answers(new Result.Conflict(nodes.oddRecord(id)));
 
         nodes.renewAtNode(id);
 
@@ -154,7 +154,7 @@ class ForwardedRenewalsTest {
         InstanceRecord old = nodes.oddRecord(id);
         nodes.odd.register(OddCluster.instance(id, DIRTY + 1_000, "second"), RequestOrigin.CLIENT);
         nodes.awaitSaid(nodes.node, id, "second");
-        answers(new Result.Newer(old));
+        answers(new Result.Conflict(old));
 
         nodes.renewAtNode(id);
 
@@ -165,7 +165,7 @@ class ForwardedRenewalsTest {
     @Test
     void at_409_with_an_equal_copy_the_local_copy_stays() {
         nodes.registerAtOdd(id);
-        answers(new Result.Newer(nodes.oddRecord(id)));
+        answers(new Result.Conflict(nodes.oddRecord(id)));
 
         nodes.renewAtNode(id);
 
@@ -182,7 +182,7 @@ class ForwardedRenewalsTest {
         Version version = new Version(DIRTY, DIRTY, false, 0, false, said.contentHash(), before);
         InstanceKey key = OddCluster.key(id + "-stray");
         InstanceRecord stray = new InstanceRecord(key, version, said, null, new Dot(before, 1_000));
-        answers(new Result.Newer(stray));
+        answers(new Result.Conflict(stray));
 
         nodes.renewAtNode(id);
 

@@ -10,6 +10,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.DistroProtocol;
 import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.ReplicaSettings;
@@ -208,7 +209,7 @@ public final class OddCluster implements AutoCloseable {
 
     /** Returns a record of the odd node. */
     public InstanceRecord oddRecord(String id) {
-        PeerAnswer.Part all = odd.protocol().part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1 << 24);
+        PeerAnswer.Part all = new DistroProtocol(odd).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1 << 24);
         for (RegistryRecord record : all.records()) {
             if (record instanceof InstanceRecord instance && record.key().equals(key(id))) {
                 return instance;

@@ -232,7 +232,7 @@ class WatchAcrossNodesTest {
                 new ReaderPosition(past.node(), past.unnamed(), past.writers(), new TreeSet<>(), past.retired());
         Map<String, String> shown = mesh.shown(node, WatchAcrossNodesTest::everything);
         boolean[] brought = {false};
-        mesh.nodes.get(node).replica.readSnapshot(moment -> {
+        mesh.nodes.get(node).replica.readLocked(moment -> {
             if (moment.since(past, MOST) instanceof MissedChanges.These told
                     && moment.since(deaf, MOST) instanceof MissedChanges.These without) {
                 brought[0] = told.keys().stream()

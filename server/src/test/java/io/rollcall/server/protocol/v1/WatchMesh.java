@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.BatchResult;
+import io.rollcall.replication.DistroProtocol;
 import io.rollcall.replication.OwnWrite;
 import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.NodeId;
@@ -177,7 +178,7 @@ final class WatchMesh implements AutoCloseable {
         @Nullable Vector start = null;
         boolean whole = false;
         do {
-            PeerAnswer.Part part = asked.protocol().part(new PeerRequest.Pull(seen, whole, after), PART_BYTES);
+            PeerAnswer.Part part = new DistroProtocol(asked).part(new PeerRequest.Pull(seen, whole, after), PART_BYTES);
             whole |= part.whole();
             start = start == null ? part.upTo() : start.least(part.upTo());
             asker.protocol().adopt(part, after == null ? new Cursor(0, null) : after, start, part.next() == null);

@@ -1,11 +1,12 @@
 package io.rollcall.server.platform.http.route;
 
+import io.rollcall.replication.peer.PeerReplicator;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 
 /** The headers by which a Eureka server marks a replicated request, which the receiver must not replicate again. */
 public final class ReplicationHeaders {
     public static final String EUREKA = "x-netflix-discovery-replication";
-    public static final String SHORT = "X-Replication";
+    public static final String SHORT = PeerReplicator.REPLICATION_HEADER;
 
     private ReplicationHeaders() {}
 

@@ -1,4 +1,4 @@
-package io.rollcall.benchmarks.watch;
+package io.rollcall.benchmarks.scale;
 
 import io.rollcall.benchmarks.load.Request;
 import io.rollcall.client.model.Instance;

@@ -1,0 +1,25 @@
+package io.rollcall.replication.record;
+
+import java.util.OptionalLong;
+
+/** Compares the {@code lastDirtyTimestamp} that was sent with the one that is held, as a Eureka server does. */
+public enum DirtyCheck {
+    /** Both sides have the same registration. */
+    SAME,
+    /** The sender has a newer registration. The answer 404 makes it send that registration. */
+    NEWER_404,
+    /** The sender has an older registration. The answer 409 makes it pull the held one back. */
+    OLDER_409;
+
+    public static DirtyCheck of(long sent, long held) {
+        if (sent == held) {
+            return SAME;
+        }
+        return sent > held ? NEWER_404 : OLDER_409;
+    }
+
+    /** A request without a timestamp conflicts with nothing. */
+    public static DirtyCheck of(OptionalLong sent, long held) {
+        return of(sent.orElse(held), held);
+    }
+}
