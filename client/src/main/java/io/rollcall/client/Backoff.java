@@ -1,7 +1,6 @@
 package io.rollcall.client;
 
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /**
  * Exponential backoff with jitter. The delay doubles with each failure up to a limit. The upper half of it is random,
@@ -17,6 +16,4 @@ public record Backoff(Duration first, Duration most) {
             throw new IllegalArgumentException("the longest delay " + most + " is shorter than the first, " + first);
         }
     }
-
-
 }

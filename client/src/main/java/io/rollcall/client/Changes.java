@@ -1,5 +1,7 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;

@@ -1,31 +1,25 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.directory.Candidates;
+import io.rollcall.client.internal.directory.InstanceIndex;
+import io.rollcall.client.internal.directory.InstanceIndex.Selection;
+import io.rollcall.client.internal.directory.InstanceTable;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.ArrayList;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Collections;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.List;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Map;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.NavigableSet;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Optional;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.Set;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.TreeSet;
-import io.rollcall.client.InstanceIndex.Selection;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +39,6 @@ public final class Directory {
     private final InstanceIndex applications;
     private final InstanceIndex vips;
     private final InstanceIndex secureVips;
-
 
     private Directory(
             InstanceTable instances,

@@ -1,5 +1,11 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.directory.DiskSnapshot;
+import io.rollcall.client.internal.directory.InstanceIndex;
+import io.rollcall.client.internal.directory.Listeners;
+import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.internal.servers.ServerList;
 import io.rollcall.client.model.Instance;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Loads the {@link DiskSnapshot} at the start, and writes it periodically and at the end. Confined to the loop. */
-final class PeriodicSnapshot {
+public final class PeriodicSnapshot {
     private static final Logger log = LoggerFactory.getLogger(PeriodicSnapshot.class);
 
     /** Time between two writes, and so the most that a start without servers can lose. */
-    static final Duration INTERVAL = Duration.ofSeconds(60);
+    public static final Duration INTERVAL = Duration.ofSeconds(60);
 
     private final DiskSnapshot disk;
     private final RegistryCache cache;

@@ -1,5 +1,9 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.servers.Delays;
+import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;

@@ -1,5 +1,9 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.directory.InstanceIndex;
+import io.rollcall.client.internal.directory.RecentPeak;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;

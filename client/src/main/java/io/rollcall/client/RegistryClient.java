@@ -1,5 +1,9 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.http.RealEnvironment;
+import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.internal.servers.ServerList;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;

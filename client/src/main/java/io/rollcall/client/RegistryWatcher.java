@@ -1,5 +1,11 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.internal.servers.OpenWatch;
+import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.internal.servers.WatchServers;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.util.Objects;
@@ -36,7 +42,7 @@ final class RegistryWatcher {
     private final WatchedState state;
 
     /** Open or being opened. */
-    private @Nullable WatchConnection connection;
+    private @Nullable OpenWatch connection;
 
     private volatile boolean live;
 
@@ -113,7 +119,7 @@ final class RegistryWatcher {
         long now = loop.nanos();
         ServerAddress server = servers.best(now);
         if (server != null) {
-            connection = new WatchConnection(server, loop, snapshotLimit, this::handle);
+            connection = new OpenWatch(server, loop, snapshotLimit, this::handle);
             connection.connect(environment.transport(), state.beginStream(now));
             return;
         }
@@ -124,7 +130,7 @@ final class RegistryWatcher {
         }
     }
 
-    private void handle(WatchConnection from, WatchSignal signal) {
+    private void handle(OpenWatch from, WatchSignal signal) {
         if (signal instanceof WatchSignal.Opened) {
             events.count(ClientEvent.WATCH);
             if (state.isKnown()) {
@@ -156,7 +162,7 @@ final class RegistryWatcher {
         }
     }
 
-    private void changes(WatchConnection from, WatchSignal.Changes changes) {
+    private void changes(OpenWatch from, WatchSignal.Changes changes) {
         if (!state.acceptsChanges()) {
             failed(from, "the server sent changes without a snapshot", Duration.ZERO);
             return;
@@ -175,7 +181,7 @@ final class RegistryWatcher {
         }
     }
 
-    private void goLive(WatchConnection from) {
+    private void goLive(OpenWatch from) {
         if (!live) {
             from.snapshotComplete();
             live = true;
@@ -191,7 +197,7 @@ final class RegistryWatcher {
         }
     }
 
-    private void refused(WatchConnection from, WatchSignal.Refused refused) {
+    private void refused(OpenWatch from, WatchSignal.Refused refused) {
         int status = refused.status();
         ServerAddress server = from.server();
         if (status == 400 && state.isKnown()) {
@@ -209,7 +215,7 @@ final class RegistryWatcher {
         }
     }
 
-    private void failed(WatchConnection from, String why, Duration retryAfter) {
+    private void failed(OpenWatch from, String why, Duration retryAfter) {
         if (from.isStable()) {
             servers.stable(from.server());
         }
@@ -219,7 +225,7 @@ final class RegistryWatcher {
         ended(from);
     }
 
-    private void ended(WatchConnection from) {
+    private void ended(OpenWatch from) {
         applyLastChanges();
         disconnect();
         if (from.isOpen()) {
@@ -247,7 +253,7 @@ final class RegistryWatcher {
     private void schedulePreferenceCheck() {
         Duration wait = PREFERENCE_CHECK.minusNanos(environment.random().nextLong(PREFERENCE_CHECK.toNanos() / 10));
         preferenceTimer = loop.after(wait, () -> {
-            WatchConnection current = Objects.requireNonNull(connection);
+            OpenWatch current = Objects.requireNonNull(connection);
             servers.stable(current.server());
             if (live && !current.server().equals(servers.best(loop.nanos()))) {
                 log.debug("moving the watch from server {} back to a preferred one", current.server());

@@ -82,7 +82,6 @@ public final class ServerAddress {
         return base;
     }
 
-
     /** The server's zone; empty if zones are not used. */
     public String zone() {
         return zone;

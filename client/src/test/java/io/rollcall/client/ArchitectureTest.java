@@ -17,6 +17,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.planted.AmbientRandom;
 import io.rollcall.client.planted.AmbientThread;

@@ -4,6 +4,8 @@ import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.testkit.ManualLoop;
@@ -90,7 +92,7 @@ class ChangesTest {
 
     private void becomes(Instance... instances) {
         Directory before = known;
-        known = Directory.of(full(instances).instances(), new InstanceIndex.Selection(true, ""));
+        known = InstanceFixtures.directory(full(instances));
         loop.execute(() -> changes.changed(before, known));
         loop.settle();
     }
@@ -205,7 +207,7 @@ class ChangesTest {
         request(recorder, Long.MAX_VALUE);
         for (int i = 0; i < 100; i++) {
             Directory before = known;
-            known = Directory.of(full(up("ORDERS", "n-" + i)).instances(), new InstanceIndex.Selection(true, ""));
+            known = InstanceFixtures.directory(full(up("ORDERS", "n-" + i)));
             behind.changed(before, known);
             loop.settle();
         }

@@ -7,22 +7,22 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 
 /** A client with virtual time and scripted servers. */
-final class ClientRig {
-    final ManualLoop loop = new ManualLoop();
-    final ScriptedServers servers = new ScriptedServers();
-    final RegistryClient client;
-    boolean closed;
+public final class ClientRig {
+    public final ManualLoop loop = new ManualLoop();
+    public final ScriptedServers servers = new ScriptedServers();
+    public final RegistryClient client;
+    public boolean closed;
 
-    ClientRig(ClientSettings.Builder settings, Preparation preparation) {
+    public ClientRig(ClientSettings.Builder settings, Preparation preparation) {
         this(settings, preparation, 1);
     }
 
     /** Prepares the servers before the client starts. */
-    interface Preparation {
+    public interface Preparation {
         void before(ScriptedServers servers);
     }
 
-    ClientRig(ClientSettings.Builder settings, Preparation preparation, long seed) {
+    public ClientRig(ClientSettings.Builder settings, Preparation preparation, long seed) {
         preparation.before(servers);
         SplittableRandom random = new SplittableRandom(seed);
         client = RegistryClient.start(
@@ -37,16 +37,16 @@ final class ClientRig {
         return new ClientRig(settings.server("http://a/eureka/"), servers -> servers.list("a", instances));
     }
 
-    static ClientRig listing(Instance... instances) {
+    public static ClientRig listing(Instance... instances) {
         return listing(ClientSettings.builder(), instances);
     }
 
-    void advance(Duration time) {
+    public void advance(Duration time) {
         loop.advance(time);
     }
 
     /** Runs all tasks that need no further time, and returns whether the stage is complete. */
-    boolean ended(CompletionStage<Void> stage) {
+    public boolean ended(CompletionStage<Void> stage) {
         loop.settle();
         return stage.toCompletableFuture().isDone();
     }

@@ -4,6 +4,7 @@ import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.rollcall.client.internal.http.HttpTransport;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,8 @@ class ClientSettingsTest {
                 List.of("http://a:8761/eureka", "http://a:8761/eureka/v2/", "http://a:8761/v2", "http://a:8761")) {
             assertThat(HttpTransport.root(ServerAddress.parse(url, ""))).isEqualTo(URI.create("http://a:8761/"));
         }
-        assertThat(HttpTransport.root(ServerAddress.parse("http://eureka/", ""))).isEqualTo(URI.create("http://eureka/"));
+        assertThat(HttpTransport.root(ServerAddress.parse("http://eureka/", "")))
+                .isEqualTo(URI.create("http://eureka/"));
         assertThat(HttpTransport.root(ServerAddress.parse("http://a/registry/eureka/", "")))
                 .isEqualTo(URI.create("http://a/registry/"));
     }

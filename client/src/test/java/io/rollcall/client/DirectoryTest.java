@@ -4,6 +4,7 @@ import static io.rollcall.client.InstanceFixtures.added;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;

@@ -10,6 +10,7 @@ import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.rollcall.client.internal.directory.RecentPeak;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;

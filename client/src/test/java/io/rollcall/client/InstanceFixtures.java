@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
@@ -21,27 +22,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Creates instances and answers of servers. */
-final class InstanceFixtures {
+public final class InstanceFixtures {
     private InstanceFixtures() {}
 
-    static RegisteredInstance added(Instance instance) {
+    public static RegisteredInstance added(Instance instance) {
         return Instances.registered(instance);
     }
 
-    static RegisteredInstance deleted(Instance instance) {
+    public static RegisteredInstance deleted(Instance instance) {
         return new RegisteredInstance(
                 instance, new Registration(InstanceStatus.UNKNOWN, 0, 0, 0, 0, 0, ActionType.DELETED, false));
     }
 
     /** A full list with its correct hash. */
-    static Applications full(Instance... instances) {
+    public static Applications full(Instance... instances) {
         return answer(
                 hash(instances),
                 Arrays.stream(instances).map(InstanceFixtures::added).toArray(RegisteredInstance[]::new));
     }
 
     /** A delta from a server whose registry has this hash. */
-    static Applications answer(String hash, RegisteredInstance... changes) {
+    public static Applications answer(String hash, RegisteredInstance... changes) {
         Map<String, List<RegisteredInstance>> byApp = new LinkedHashMap<>();
         for (RegisteredInstance change : changes) {
             byApp.computeIfAbsent(change.key().app(), app -> new ArrayList<>()).add(change);
@@ -54,12 +55,12 @@ final class InstanceFixtures {
                         .toList());
     }
 
-    static String hash(Instance... instances) {
+    public static String hash(Instance... instances) {
         return StatusCounts.of(Arrays.stream(instances).map(Instance::status)).appsHashCode();
     }
 
     /** The body of a server's answer. */
-    static byte[] json(Applications applications) {
+    public static byte[] json(Applications applications) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             EurekaJson.writeApplications(applications, bytes);
@@ -91,5 +92,10 @@ final class InstanceFixtures {
                         .toList(),
                 true,
                 token);
+    }
+
+    /** The directory of a client that looks up only instances that are UP. */
+    public static Directory directory(Applications applications) {
+        return Directory.of(applications.instances(), new InstanceIndex.Selection(true, ""));
     }
 }

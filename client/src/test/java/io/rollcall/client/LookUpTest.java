@@ -3,6 +3,7 @@ package io.rollcall.client;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.directory.Candidates;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A scripted network. It answers each request as the test defines for its server, and records the requests. {@link
  * #hold} delays all answers until {@link #release}.
  */
-final class ScriptedServers implements RegistryTransport {
+public final class ScriptedServers implements RegistryTransport {
     /** A request and its server. */
-    record Asked(String host, RegistryRequest request) {}
+    public record Asked(String host, RegistryRequest request) {}
 
     private final Map<String, Function<RegistryRequest, RegistryReply>> servers = new HashMap<>();
     private final List<Asked> asked = new ArrayList<>();
@@ -26,16 +26,16 @@ final class ScriptedServers implements RegistryTransport {
     private boolean holding;
 
     /** Defines how a server answers from now on. */
-    void answer(String host, Function<RegistryRequest, RegistryReply> answers) {
+    public void answer(String host, Function<RegistryRequest, RegistryReply> answers) {
         servers.put(host, answers);
     }
 
-    void answer(String host, RegistryReply always) {
+    public void answer(String host, RegistryReply always) {
         answer(host, request -> always);
     }
 
     /** Defines the instances that a server lists from now on. */
-    void list(String host, Instance... instances) {
+    public void list(String host, Instance... instances) {
         answer(host, new RegistryReply.Listed(full(instances)));
     }
 
@@ -120,7 +120,7 @@ final class ScriptedServers implements RegistryTransport {
     }
 
     /** Returns and removes the recorded requests with their servers. */
-    List<Asked> takeAsked() {
+    public List<Asked> takeAsked() {
         List<Asked> taken = List.copyOf(asked);
         asked.clear();
         return taken;

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestAuthority;

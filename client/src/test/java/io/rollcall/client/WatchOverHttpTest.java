@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.rollcall.client.internal.http.HttpWatch;
+import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.ManualLoop;

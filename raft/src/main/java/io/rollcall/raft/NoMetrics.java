@@ -15,7 +15,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * Measures nothing for the engine. Its own metrics take 7 % of the processor time of a write, and nothing uses them: the
- * metrics of a node come from {@link StoreStatus}. Public because the engine finds it as a service.
+ * metrics of a node come from {@code StoreStatus}. Public because the engine finds it as a service.
  */
 public final class NoMetrics extends MetricRegistries {
     private static final Timekeeper.Context STOPPED = () -> 0;

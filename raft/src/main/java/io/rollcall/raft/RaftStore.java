@@ -1,10 +1,9 @@
 package io.rollcall.raft;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.raft.Lifecycle.Phase;
-import io.rollcall.raft.StoreStatus.MemberAt;
-import io.rollcall.raft.StoreStatus.Role;
-import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.engine.Engine;
+import io.rollcall.raft.engine.GroupState;
+import io.rollcall.raft.engine.Lifecycle.Phase;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.Command;
@@ -16,6 +15,20 @@ import io.rollcall.raft.entry.ProposeResult.Fate;
 import io.rollcall.raft.entry.ProposeResult.NoQuorum;
 import io.rollcall.raft.entry.ProposeResult.Refused;
 import io.rollcall.raft.entry.StoreCopy;
+import io.rollcall.raft.group.EngineSupervisor;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MemberCertificates;
+import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.MemberAt;
+import io.rollcall.raft.model.StoreStatus.Role;
+import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.raft.write.BatchSubmitter;
+import io.rollcall.raft.write.CallerLoop;
+import io.rollcall.raft.write.Proposals;
+import io.rollcall.raft.write.WriteResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  * {@link EntryTable} holds the result. This class decides what callers get while one of them cannot answer.
  */
 public final class RaftStore implements PersistentStore {
-    
 
     /** For a command that waits for the engine of a lone node. Load balancers usually give up after 60 s. */
     private static final Duration TIME_LIMIT_AT_START = Duration.ofSeconds(30);
@@ -45,7 +57,7 @@ public final class RaftStore implements PersistentStore {
         this.settings = settings;
         this.table = new EntryTable(environment.heap());
         this.supervisor = new EngineSupervisor(settings, environment, table, loop);
-        this.proposals = new Proposals(loop, environment, new LogWriter(loop, supervisor));
+        this.proposals = new Proposals(loop, environment, new BatchSubmitter(loop, supervisor));
     }
 
     /** Opens the store. Its start continues after this method returns; {@link #status} shows its failures. */
@@ -55,7 +67,7 @@ public final class RaftStore implements PersistentStore {
         return store;
     }
 
-    Optional<Engine> engine() {
+    public Optional<Engine> engine() {
         return supervisor.engine();
     }
 

@@ -1,8 +1,6 @@
 /**
- * Persistent entries: a replicated, durable map on a Raft engine, behind the interface
- * {@link io.rollcall.raft.PersistentStore}. The engine's types stay inside this package. Committed changes come out as
- * a stream of the writer {@code raft}, like the streams of other writers. {@link io.rollcall.raft.RaftStore} is the
- * durable store. No call blocks: a request that needs a quorum gets its answer later, usually within two seconds.
+ * Persistent entries: a replicated, durable map behind {@link io.rollcall.raft.PersistentStore}. The types of the Raft
+ * engine stay inside this module. No call blocks: a request that needs a quorum gets its answer later.
  */
 @NullMarked
 package io.rollcall.raft;

@@ -19,7 +19,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import org.junit.jupiter.api.Test;
 
-/** Checks that only the packages that need the engine use it, and that the module's public types do not show it. */
+/** Checks that only the packages that need the engine use it, and that the types for the server do not show it. */
 class ArchitectureTest {
     private static final String ENGINE = "org.apache.ratis.";
 
@@ -52,6 +52,10 @@ class ArchitectureTest {
             .that()
             .areDeclaredInClassesThat()
             .arePublic()
+            .and()
+            .areDeclaredInClassesThat()
+            .resideInAnyPackage(
+                    "io.rollcall.raft", "io.rollcall.raft.model", "io.rollcall.raft.entry", "io.rollcall.raft.recovery")
             .and()
             .areNotDeclaredIn(NoMetrics.class)
             .should(new ArchCondition<>("show nothing of the engine") {

@@ -2,8 +2,8 @@ package io.rollcall.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.model.StoreStatus.State;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -10,11 +10,11 @@ import jdk.jfr.consumer.RecordingFile;
 import org.awaitility.core.ThrowingRunnable;
 
 /** Finds out with the JDK's flight recorder which files and directories an action forces to the disk. */
-final class ForcedFiles {
+public final class ForcedFiles {
     private ForcedFiles() {}
 
     /** The forced paths below {@code root} in their order, relative to it and with the names that they had then. */
-    static List<String> by(Path root, ThrowingRunnable action) throws Throwable {
+    public static List<String> by(Path root, ThrowingRunnable action) throws Throwable {
         Path dump = Files.createTempFile("forced", ".jfr");
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold().withoutStackTrace();

@@ -14,9 +14,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.raft.StoreStatus.MemberAt;
-import io.rollcall.raft.StoreStatus.Role;
-import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.disk.AppliedMark;
+import io.rollcall.raft.engine.Engine;
+import io.rollcall.raft.engine.EngineClient;
+import io.rollcall.raft.engine.EntryMachine;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.BatchId;
 import io.rollcall.raft.entry.Command;
@@ -24,6 +25,13 @@ import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.ProposeResult.Committed;
 import io.rollcall.raft.entry.ProposeResult.NoQuorum;
+import io.rollcall.raft.group.GroupSurvey;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.StoreStatus.MemberAt;
+import io.rollcall.raft.model.StoreStatus.Role;
+import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.raft.transport.Peers;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members in one process, each with its own engine and directory. */
-@Tag("waiting")
+@Tag("system")
 class GroupTest {
     /** Two seconds, and a margin for a busy machine. */
     private static final Duration WITHIN_TWO_SECONDS = Duration.ofMillis(2_500);

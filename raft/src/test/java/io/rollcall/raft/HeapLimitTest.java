@@ -15,6 +15,8 @@ import io.rollcall.raft.entry.HeapLimit;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.SnapshotFile;
 import io.rollcall.raft.entry.SnapshotLoader;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.StoreStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

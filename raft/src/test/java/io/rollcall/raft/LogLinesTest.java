@@ -9,6 +9,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.raft.engine.EntryMachine;
+import io.rollcall.raft.group.GroupSurvey;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
-import io.rollcall.raft.RaftSettings.Limits;
-import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.PeerSecurity;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.RaftSettings.Limits;
+import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -32,9 +37,9 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** Real stores in this process, each with its own directory and engine. */
-final class Stores implements AutoCloseable {
+public final class Stores implements AutoCloseable {
     static final Limits LIMITS = new Limits(16L << 20, 1_000_000, 1_000_000, 10);
-    static final Duration ELECTION = Duration.ofMillis(300);
+    public static final Duration ELECTION = Duration.ofMillis(300);
 
     static {
         // Tests run side by side, and an engine whose log one of them closes throws on threads of its own.
@@ -51,22 +56,22 @@ final class Stores implements AutoCloseable {
     private String cluster = "test";
     private RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom());
 
-    Stores(Path directory, int members) {
+    public Stores(Path directory, int members) {
         this(directory, freeMembers(members));
     }
 
     /** For single nodes without other members. */
-    Stores(Path directory) {
+    public Stores(Path directory) {
         this(directory, List.of());
     }
 
-    Stores(Path directory, List<Member> members) {
+    public Stores(Path directory, List<Member> members) {
         this.directory = directory;
         this.members = members;
     }
 
     /** Sets the election timeout that members have from their next start on. */
-    Stores election(Duration timeout) {
+    public Stores election(Duration timeout) {
         election = timeout;
         return this;
     }
@@ -76,12 +81,12 @@ final class Stores implements AutoCloseable {
         return this;
     }
 
-    Stores with(PeerSecurity newSecurity) {
+    public Stores with(PeerSecurity newSecurity) {
         security = newSecurity;
         return this;
     }
 
-    Stores with(RaftEnvironment newEnvironment) {
+    public Stores with(RaftEnvironment newEnvironment) {
         environment = newEnvironment;
         return this;
     }
@@ -91,41 +96,41 @@ final class Stores implements AutoCloseable {
         return with(new RaftEnvironment(InstantSource.system(), disk, new SecureRandom()));
     }
 
-    Stores bind(@Nullable String address) {
+    public Stores bind(@Nullable String address) {
         bind = address;
         return this;
     }
 
     /** Changes the name of the group that members have from their next start on. */
-    Stores cluster(String name) {
+    public Stores cluster(String name) {
         cluster = name;
         return this;
     }
 
-    static List<Member> freeMembers(int count) {
+    public static List<Member> freeMembers(int count) {
         List<Integer> ports = Ports.free(count);
         return IntStream.range(0, count)
                 .mapToObj(i -> new Member("n" + i, "127.0.0.1", ports.get(i)))
                 .toList();
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return members;
     }
 
-    Path directory(String id) {
+    public Path directory(String id) {
         return directory.resolve(id);
     }
 
-    RaftSettings settings(String id, List<Member> known) {
+    public RaftSettings settings(String id, List<Member> known) {
         return new RaftSettings(id, cluster, directory(id), known, security, election, limits, bind);
     }
 
-    RaftStore start(String id) {
+    public RaftStore start(String id) {
         return start(id, members);
     }
 
-    RaftStore start(String id, List<Member> known) {
+    public RaftStore start(String id, List<Member> known) {
         RaftStore store = RaftStore.open(settings(id, known), environment);
         running.put(id, store);
         return store;
@@ -135,22 +140,22 @@ final class Stores implements AutoCloseable {
      * Starts all members and waits until each runs. The group would treat a member that starts late as one that lost
      * its data.
      */
-    Stores startAll() {
+    public Stores startAll() {
         members.forEach(member -> start(member.id()));
         Eventually.until("all members run", () -> running.values().stream()
                 .allMatch(store -> store.status().state() == State.RUNNING));
         return this;
     }
 
-    RaftStore get(String id) {
+    public RaftStore get(String id) {
         return Objects.requireNonNull(running.get(id), id);
     }
 
-    List<RaftStore> all() {
+    public List<RaftStore> all() {
         return List.copyOf(running.values());
     }
 
-    void stop(String id) {
+    public void stop(String id) {
         RaftStore store = running.remove(id);
         if (store != null) {
             store.close();
@@ -158,7 +163,7 @@ final class Stores implements AutoCloseable {
     }
 
     /** Waits until a member leads and accepts writes. */
-    RaftStore leader() {
+    public RaftStore leader() {
         return Awaitility.await("a member leads")
                 .atMost(Duration.ofMinutes(1))
                 .until(this::leaderNow, Optional::isPresent)
@@ -177,7 +182,7 @@ final class Stores implements AutoCloseable {
     }
 
     /** Makes a member the leader and waits until it accepts writes. */
-    void eventuallyLeads(String id) {
+    public void eventuallyLeads(String id) {
         Eventually.until(id + " leads", () -> {
             if (leader() != get(id)) {
                 leader().transfer(id).join();
@@ -186,36 +191,36 @@ final class Stores implements AutoCloseable {
         });
     }
 
-    RaftStore follower() {
+    public RaftStore follower() {
         return other(leader());
     }
 
     /** The first running member that is not {@code one}. */
-    RaftStore other(RaftStore one) {
+    public RaftStore other(RaftStore one) {
         return running.values().stream()
                 .filter(store -> store != one)
                 .findFirst()
                 .orElseThrow();
     }
 
-    static void await(Callable<Boolean> condition) {
+    public static void await(Callable<Boolean> condition) {
         Eventually.until("the members reach the expected state", condition);
     }
 
-    static void await(PersistentStore store, State state) {
+    public static void await(PersistentStore store, State state) {
         Eventually.until("the state is " + state, () -> store.status().state() == state);
     }
 
-    static void awaitSeq(PersistentStore store, long seq) {
+    public static void awaitSeq(PersistentStore store, long seq) {
         Eventually.until("the seq is " + seq, () -> store.status().seq() >= seq);
     }
 
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         delete(directory, ".*");
     }
 
     /** Deletes the files and directories below a directory, and itself, whose names match. */
-    static void delete(Path directory, String names) throws IOException {
+    public static void delete(Path directory, String names) throws IOException {
         List<Path> found = files(directory, names);
         for (int i = found.size() - 1; i >= 0; i--) {
             Files.delete(found.get(i));
@@ -223,7 +228,7 @@ final class Stores implements AutoCloseable {
     }
 
     /** The files and directories below a directory, and itself, whose names match, each before what it contains. */
-    static List<Path> files(Path directory, String names) throws IOException {
+    public static List<Path> files(Path directory, String names) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(path -> path.getFileName().toString().matches(names))
                     .sorted()
@@ -231,42 +236,42 @@ final class Stores implements AutoCloseable {
         }
     }
 
-    static Instance instance(String id) {
+    public static Instance instance(String id) {
         return Instance.of("DB", id, id + ".example", "10.0.0.1", new Port(5432, true));
     }
 
     /** Returns the entry, and fails if it does not exist. */
-    static PersistentEntry entry(PersistentStore store, String id) {
+    public static PersistentEntry entry(PersistentStore store, String id) {
         return Objects.requireNonNull(store.get(key(id)), id);
     }
 
-    static InstanceKey key(String id) {
+    public static InstanceKey key(String id) {
         return new InstanceKey("DB", id);
     }
 
-    static Command register(String id) {
+    public static Command register(String id) {
         return Command.register(instance(id), Expected.ANYTHING);
     }
 
-    static ProposeResult propose(PersistentStore store, Command command) {
+    public static ProposeResult propose(PersistentStore store, Command command) {
         return store.propose(command).orTimeout(30, TimeUnit.SECONDS).join();
     }
 
-    static ProposeResult.Committed committed(PersistentStore store, Command command) {
+    public static ProposeResult.Committed committed(PersistentStore store, Command command) {
         ProposeResult result = propose(store, command);
         assertThat(result).isInstanceOf(ProposeResult.Committed.class);
         return (ProposeResult.Committed) result;
     }
 
     /** Registers instances whose ids are the prefix and a number from 0 on. */
-    static void fill(PersistentStore store, String prefix, int count) {
+    public static void fill(PersistentStore store, String prefix, int count) {
         for (int i = 0; i < count; i++) {
             committed(store, register(prefix + i));
         }
     }
 
     /** Retries a command until it is committed. Useful directly after the loss of a leader. */
-    static ProposeResult.Committed eventually(PersistentStore store, Command command) {
+    public static ProposeResult.Committed eventually(PersistentStore store, Command command) {
         for (int i = 0; i < 20; i++) {
             if (propose(store, command) instanceof ProposeResult.Committed done) {
                 return done;
@@ -280,7 +285,7 @@ final class Stores implements AutoCloseable {
         stopAll();
     }
 
-    void stopAll() {
+    public void stopAll() {
         // In parallel, because each store takes a second to close.
         List<Thread> closing =
                 running.values().stream().map(store -> new Thread(store::close)).toList();

@@ -9,8 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.PemFile;
-import io.rollcall.raft.PeerSecurity.MutualTls;
-import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MemberCertificates;
+import io.rollcall.raft.model.PeerSecurity;
+import io.rollcall.raft.model.PeerSecurity.MutualTls;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
@@ -28,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that authenticate each other with certificates, and refuse a stranger. */
-class TlsTest {
+public class TlsTest {
     /** On Linux, all of 127.0.0.0/8 is on loopback. */
     private static final String INSIDE = "127.0.0.2";
 
@@ -38,7 +43,7 @@ class TlsTest {
         this.directory = directory;
     }
 
-    static MutualTls identity(Path directory, String name) {
+    public static MutualTls identity(Path directory, String name) {
         TestIdentity made = TestIdentity.create(directory, name);
         return new MutualTls(made.key(), made.certificate(), made.certificate());
     }

@@ -14,7 +14,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
-import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.OutboxItem;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -67,7 +67,7 @@ public final class InstanceFixtures {
     }
 
     /** What a node says of the writers that it knows. */
-    public static LaneItem.Summary summary(LaneItem.Summary.Progress... writers) {
-        return new LaneItem.Summary(List.of(writers), new TreeMap<>(), List.of());
+    public static OutboxItem.Summary summary(OutboxItem.Summary.Progress... writers) {
+        return new OutboxItem.Summary(List.of(writers), new TreeMap<>(), List.of());
     }
 }

@@ -93,6 +93,21 @@ final class ArchitectureRules {
                             "java.util.concurrent.ForkJoinPool")))
             .as("replication speaks no HTTP and has no thread of its own");
 
+    /** These classes are not part of the API that Ratis keeps from one release to the next. */
+    static final ArchRule ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS = noClasses()
+            .that()
+            .resideOutsideOfPackage("io.rollcall.raft.transport..")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(
+                            "org.apache.ratis.grpc..",
+                            "org.apache.ratis.thirdparty.io..",
+                            "org.apache.ratis.server.leader..")
+                    .or(named(
+                            "org.apache.ratis.server.RaftServerRpc",
+                            "org.apache.ratis.server.ServerFactory",
+                            "org.apache.ratis.client.RaftClientRpc")))
+            .as("only raft.transport uses the transport and appender classes of Ratis");
+
     private static DescribedPredicate<JavaClass> named(String... names) {
         Set<String> set = Set.of(names);
         return DescribedPredicate.describe("one of " + new TreeSet<>(set), type -> set.contains(type.getName()));
@@ -103,7 +118,10 @@ final class ArchitectureRules {
         SliceAssignment firstStep = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return isIn(root, type) ? SliceIdentifier.of(packageBelow(root, type)) : SliceIdentifier.ignore();
+                // The client's public types and their internal parts need each other, so they count as one package.
+                return isIn(root, type)
+                        ? SliceIdentifier.of(packageBelow(root, type).replace("internal", ""))
+                        : SliceIdentifier.ignore();
             }
 
             @Override
@@ -180,8 +198,8 @@ final class ArchitectureRules {
     /** The only classes that may use real clocks and create threads. */
     private static final Set<String> COMPOSITION = Set.of(
             "io.rollcall.client.loop.ThreadLoop",
-            "io.rollcall.client.RealEnvironment",
-            "io.rollcall.raft.link.LinkThreads",
+            "io.rollcall.client.internal.http.RealEnvironment",
+            "io.rollcall.raft.transport.link.LinkThreads",
             // Deadlines of connections, which Grizzly keeps by the same clock.
             "io.rollcall.server.platform.http.wire.StrictCodec",
             "io.rollcall.server.platform.http.HttpServer",

@@ -3,6 +3,7 @@ package io.rollcall.server;
 import static io.rollcall.server.ArchitectureRules.EVERY_PACKAGE_IS_NULL_MARKED;
 import static io.rollcall.server.ArchitectureRules.NAMES_SAY_WHAT_A_CLASS_IS;
 import static io.rollcall.server.ArchitectureRules.NOTHING_BELOW_KNOWS_THE_SERVER;
+import static io.rollcall.server.ArchitectureRules.ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS;
 import static io.rollcall.server.ArchitectureRules.REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP;
 import static io.rollcall.server.ArchitectureRules.RESOURCES_HAVE_ONLY_FINAL_FIELDS;
 import static io.rollcall.server.ArchitectureRules.SERVER_PACKAGES;
@@ -59,6 +60,7 @@ class ArchitectureTest {
         for (String module : List.of("client", "replication", "raft", "server")) {
             rules.put(module + " has no cycle", noCyclesIn("io.rollcall." + module));
         }
+        rules.put("transport of Ratis", ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS);
         rules.put("nothing knows the server", NOTHING_BELOW_KNOWS_THE_SERVER);
         rules.put("replication starts nothing", REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP);
         rules.put("server packages", importsOnlyBelow("io.rollcall.server", SERVER_PACKAGES));
@@ -105,7 +107,7 @@ class ArchitectureTest {
     @Test
     void all_modules_are_looked_at() {
         assertThat(CODE.contain("io.rollcall.client.loop.ThreadLoop")).isTrue();
-        assertThat(CODE.contain("io.rollcall.replication.Replica")).isTrue();
+        assertThat(CODE.contain("io.rollcall.replication.replica.Replica")).isTrue();
         assertThat(CODE.contain("io.rollcall.server.platform.http.HttpServer")).isTrue();
         assertThat(CODE.containPackage("io.rollcall.raft")).isTrue();
         assertThat(CODE.containPackage("io.rollcall.server.planted")).isFalse();
@@ -126,6 +128,7 @@ class ArchitectureTest {
                 of(staysWithin("client"), "client.planted.UsesReplication", "client.planted.UsesALibrary"),
                 of(staysWithin("replication"), "replication.planted.UsesTheServer", "replication.planted.UsesRaft"),
                 of(staysWithin("raft"), "raft.planted.UsesReplication"),
+                of(ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS, "raft.planted.UsesTheAppender"),
                 of(NOTHING_BELOW_KNOWS_THE_SERVER, "replication.planted.UsesTheServer"),
                 of(
                         REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP,

@@ -59,8 +59,8 @@ public record ConsensusSettings(
 
     private ConsensusSettings with(Path jar, List<String> flags) {
         return new ConsensusSettings(
-                jar, before, flags, beforeJvm, dir, json, etcd, sides, writers, warmUp, seconds, rounds,
-                tries, fault, entries, writes);
+                jar, before, flags, beforeJvm, dir, json, etcd, sides, writers, warmUp, seconds, rounds, tries, fault,
+                entries, writes);
     }
 
     Duration window() {

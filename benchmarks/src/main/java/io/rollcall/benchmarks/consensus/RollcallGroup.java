@@ -48,8 +48,9 @@ final class RollcallGroup implements Group {
         List<Integer> ports = Ports.free(Cluster.NAMES.size());
         List<String> names = members == Members.ALONE ? Cluster.NAMES.subList(0, 1) : Cluster.NAMES;
         Function<String, List<String>> extraArguments = name -> {
-            List<String> arguments = new ArrayList<>(List.of("--data-dir", directory.resolve(name).toString()));
-if (members == Members.ALL) {
+            List<String> arguments = new ArrayList<>(
+                    List.of("--data-dir", directory.resolve(name).toString()));
+            if (members == Members.ALL) {
                 arguments.addAll(List.of("--raft.members", list(ports)));
             }
             return arguments;

@@ -125,5 +125,4 @@ public final class Visibility {
     public Histogram fromAnswered() {
         return fromAnswered;
     }
-
 }

@@ -5,8 +5,8 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.wire.FromPeer;
-import io.rollcall.replication.wire.LaneItem;
 import io.rollcall.replication.wire.MalformedMessageException;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.ArrayList;
@@ -28,12 +28,12 @@ public class MessageBenchmark extends MicroBenchmark {
 
     @Setup
     public void fill() {
-        List<LaneItem.Write> wholes = new ArrayList<>();
-        List<LaneItem.Write> hashes = new ArrayList<>();
+        List<OutboxItem.Write> wholes = new ArrayList<>();
+        List<OutboxItem.Write> hashes = new ArrayList<>();
         for (Instance instance : new Fleet(1, WRITES).all()) {
             InstanceRecord record = record(instance.key(), EncodedInstance.of(instance), Fleet.DIRTY + wholes.size());
-            wholes.add(new LaneItem.Write.Whole(record));
-            hashes.add(new LaneItem.Write.ByHash(record.key(), record.version(), record.dot()));
+            wholes.add(new OutboxItem.Write.Whole(record));
+            hashes.add(new OutboxItem.Write.ByHash(record.key(), record.version(), record.dot()));
         }
         inFull = batch(wholes);
         byHash = batch(hashes);
@@ -41,8 +41,8 @@ public class MessageBenchmark extends MicroBenchmark {
         byHashBytes = PeerCodec.encode(HOME, byHash);
     }
 
-    private static PeerRequest batch(List<LaneItem.Write> writes) {
-        return new PeerRequest.Batch(List.of(new LaneItem.Push(0, writes.size(), writes)));
+    private static PeerRequest batch(List<OutboxItem.Write> writes) {
+        return new PeerRequest.Batch(List.of(new OutboxItem.Push(0, writes.size(), writes)));
     }
 
     @Benchmark

@@ -29,7 +29,7 @@ public final class Comparisons {
     private final Map<String, Other> others = new TreeMap<>();
 
     private static final class Other {
-        private Verdict verdict = Verdict.UNKNOWN;
+        private Agreement verdict = Agreement.UNKNOWN;
         /** How it differs; empty unless it does. */
         private String difference = "";
 
@@ -37,7 +37,7 @@ public final class Comparisons {
         /** Waits until this member has reached its index. */
         private @Nullable Fingerprint ahead;
 
-        void conclude(Verdict newVerdict, String newDifference) {
+        void conclude(Agreement newVerdict, String newDifference) {
             verdict = newVerdict;
             difference = newDifference;
         }
@@ -62,7 +62,7 @@ public final class Comparisons {
 
     public synchronized Fingerprint own() {
         return new Fingerprint(
-                cluster, index, table, isMajority(1 + with(Verdict.SAME).size()));
+                cluster, index, table, isMajority(1 + with(Agreement.SAME).size()));
     }
 
     /** Sets the other members of the group. */
@@ -84,7 +84,7 @@ public final class Comparisons {
         Optional<Split> split = own().splitFrom(theirs);
         if (split.isPresent()) {
             other.conclude(
-                    Verdict.DIFFERENT,
+                    Agreement.DIFFERENT,
                     split.get() == Split.OTHER_GROUP
                             ? "belongs to a group that was formed separately"
                             : "has applied other writes");
@@ -110,15 +110,15 @@ public final class Comparisons {
             return;
         }
         if (checksums[(int) (at % KEPT)] == theirs.table().checksum()) {
-            other.conclude(Verdict.SAME, "");
+            other.conclude(Agreement.SAME, "");
         } else {
-            other.conclude(Verdict.DIFFERENT, "has another checksum at log index " + at);
+            other.conclude(Agreement.DIFFERENT, "has another checksum at log index " + at);
         }
     }
 
-    public synchronized Verdict verdict(String member) {
+    public synchronized Agreement verdict(String member) {
         Other other = others.get(member);
-        return other == null ? Verdict.UNKNOWN : other.verdict;
+        return other == null ? Agreement.UNKNOWN : other.verdict;
     }
 
     /**
@@ -126,7 +126,7 @@ public final class Comparisons {
      * members differ from each other, none stops, because the cluster would have no ready node.
      */
     public synchronized Optional<String> outvoted() {
-        List<Map.Entry<String, Other>> different = with(Verdict.DIFFERENT);
+        List<Map.Entry<String, Other>> different = with(Agreement.DIFFERENT);
         if (!isMajority(different.size()) || different.stream().noneMatch(one -> one.getValue().hasMajority)) {
             return Optional.empty();
         }
@@ -135,7 +135,7 @@ public final class Comparisons {
                 .collect(Collectors.joining(", ")));
     }
 
-    private List<Map.Entry<String, Other>> with(Verdict verdict) {
+    private List<Map.Entry<String, Other>> with(Agreement verdict) {
         return others.entrySet().stream()
                 .filter(one -> one.getValue().verdict == verdict)
                 .toList();

@@ -41,8 +41,8 @@ class ComparisonsTest {
         a.heard("b", at(4, 104, false));
         a.heard("c", at(4, 109, false));
 
-        assertThat(a.verdict("b")).isEqualTo(Verdict.SAME);
-        assertThat(a.verdict("c")).isEqualTo(Verdict.DIFFERENT);
+        assertThat(a.verdict("b")).isEqualTo(Agreement.SAME);
+        assertThat(a.verdict("c")).isEqualTo(Agreement.DIFFERENT);
         assertThat(a.own().hasMajority()).isTrue();
     }
 
@@ -52,11 +52,11 @@ class ComparisonsTest {
         a.heard("b", at(10, 7, false));
         apply(4, 8);
         a.heard("b", at(20, 7, false));
-        assertThat(a.verdict("b")).isEqualTo(Verdict.UNKNOWN);
+        assertThat(a.verdict("b")).isEqualTo(Agreement.UNKNOWN);
 
         apply(9, 12);
         a.heard("b", at(30, 7, false));
-        assertThat(a.verdict("b")).isEqualTo(Verdict.DIFFERENT);
+        assertThat(a.verdict("b")).isEqualTo(Agreement.DIFFERENT);
     }
 
     @Test
@@ -67,7 +67,7 @@ class ComparisonsTest {
         apply(61, 55 + Comparisons.KEPT);
         a.heard("c", at(55, 155, false));
 
-        assertThat(List.of(a.verdict("b"), a.verdict("c"))).containsOnly(Verdict.UNKNOWN);
+        assertThat(List.of(a.verdict("b"), a.verdict("c"))).containsOnly(Agreement.UNKNOWN);
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A firewall may drop a connection without an error to either side. The leader must then open another one.
  */
-@Tag("waiting")
+@Tag("system")
 class ForgottenConnectionTest {
     private static final int ENTRIES = 30;
 

@@ -36,8 +36,7 @@ import org.opentest4j.TestAbortedException;
  * Histories of a register are linearizable in spite of losses, pauses, partitions and faulty disks, and the check finds stale reads
  * that a test provokes. {@code -Dhistories=200} sets the number of histories, {@code -Dseed=4711} the first seed.
  */
-@Tag("histories")
-@Tag("waiting")
+@Tag("system")
 @TestInstance(Lifecycle.PER_CLASS)
 class HistoriesTest {
     private static final int HISTORIES = Integer.getInteger("histories", 3);

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * round the disks of both followers hang before. After each restart, all acknowledged writes are present and
  * no entry is damaged. {@code -Dkills=50} sets the number of rounds.
  */
-@Tag("kills")
-@Tag("waiting")
+@Tag("system")
 class KillsTest {
     private static final int KILLS = Integer.getInteger("kills", 3);
     private static final long SEED = Long.getLong("seed", 1);

@@ -2,7 +2,7 @@ package io.rollcall.replication.eureka;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Optional;
 
 /** One item of a batch to a Eureka server, with exactly the fields that are sent. */

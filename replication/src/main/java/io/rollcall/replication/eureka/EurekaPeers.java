@@ -1,9 +1,9 @@
 package io.rollcall.replication.eureka;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.ClientChange;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.ClientChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +32,7 @@ public final class EurekaPeers {
     private final EurekaTransport transport;
     private final Loop loop;
     private final RandomGenerator random;
-    private final EurekaSettings settings;
+    private final EurekaPeerSettings settings;
     private final TreeMap<PeerAddress, Peer> peers = new TreeMap<>();
     private final ConcurrentLinkedQueue<ClientChange> changes = new ConcurrentLinkedQueue<>();
     private final AtomicInteger queuedChanges = new AtomicInteger();
@@ -42,10 +42,14 @@ public final class EurekaPeers {
     private volatile boolean compared;
     private volatile List<EurekaPeerView> views = List.of();
 
-    private record Peer(EurekaPeerLane lane, FullComparison comparison) {}
+    private record Peer(EurekaSender lane, FullComparison comparison) {}
 
     public EurekaPeers(
-            Replica replica, EurekaTransport transport, Loop loop, RandomGenerator random, EurekaSettings settings) {
+            Replica replica,
+            EurekaTransport transport,
+            Loop loop,
+            RandomGenerator random,
+            EurekaPeerSettings settings) {
         this.replica = replica;
         this.transport = transport;
         this.loop = loop;
@@ -99,7 +103,7 @@ public final class EurekaPeers {
     }
 
     private Peer peer(PeerAddress address) {
-        EurekaPeerLane lane = new EurekaPeerLane(address, replica, transport, loop, random, settings);
+        EurekaSender lane = new EurekaSender(address, replica, transport, loop, random, settings);
         return new Peer(lane, new FullComparison(lane, replica, transport, loop, settings.mostInstances()));
     }
 

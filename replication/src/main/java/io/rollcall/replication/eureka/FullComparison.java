@@ -4,11 +4,11 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.replication.EurekaComparison;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.RegistryFullException;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.EurekaComparison;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <li>instances that were cancelled here are cancelled there
  * </ul>
  *
- * <p>It is repeated until it succeeds, and again when {@link EurekaPeerLane#needsComparison} asks for it. Confined to
+ * <p>It is repeated until it succeeds, and again when {@link EurekaSender#needsComparison} asks for it. Confined to
  * the loop.
  */
 final class FullComparison {
@@ -41,7 +41,7 @@ final class FullComparison {
     /** Minimum time between two comparisons. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
-    private final EurekaPeerLane lane;
+    private final EurekaSender lane;
     private final Replica replica;
     private final EurekaTransport transport;
     private final Loop loop;
@@ -56,7 +56,7 @@ final class FullComparison {
     private int offered;
     private String failure = "";
 
-    FullComparison(EurekaPeerLane lane, Replica replica, EurekaTransport transport, Loop loop, int mostInstances) {
+    FullComparison(EurekaSender lane, Replica replica, EurekaTransport transport, Loop loop, int mostInstances) {
         this.lane = lane;
         this.replica = replica;
         this.transport = transport;

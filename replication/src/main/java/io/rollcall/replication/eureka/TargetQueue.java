@@ -1,7 +1,7 @@
 package io.rollcall.replication.eureka;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;

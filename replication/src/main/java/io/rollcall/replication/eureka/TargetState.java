@@ -2,8 +2,8 @@ package io.rollcall.replication.eureka;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.ClientChange;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

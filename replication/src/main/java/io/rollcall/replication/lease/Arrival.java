@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first registration of an instance, which may count once as the replacement of an instance that self-preservation
  * holds. All leases of the instance at this node share it. Only one node, its owner, gives the replacement away: the
- * home that received the registration. Guarded by the {@link io.rollcall.replication.Replica}'s lock.
+ * home that received the registration. Guarded by the {@link io.rollcall.replication.replica.Replica}'s lock.
  */
 public final class Arrival {
     private final long at;

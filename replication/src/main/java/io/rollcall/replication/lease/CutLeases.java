@@ -11,7 +11,7 @@ import org.slf4j.event.Level;
 
 /**
  * Logs, once for each application, that {@code lease.longest} cuts its leases. Guarded by the
- * {@link io.rollcall.replication.Replica}'s lock.
+ * {@link io.rollcall.replication.replica.Replica}'s lock.
  */
 public final class CutLeases {
     private static final Logger log = LoggerFactory.getLogger(CutLeases.class);

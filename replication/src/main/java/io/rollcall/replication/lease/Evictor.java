@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * fleet. When the number falls below the limit again, the remaining overdue leases get the time of one more renewal,
  * because clients reconnect one after another.
  *
- * <p>Guarded by the {@link io.rollcall.replication.Replica}'s lock; any thread may call {@link #protection()}.
+ * <p>Guarded by the {@link io.rollcall.replication.replica.Replica}'s lock; any thread may call {@link #protection()}.
  */
 public final class Evictor {
     private static final double SHARE = 0.15;

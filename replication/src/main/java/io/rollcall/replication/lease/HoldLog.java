@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs when self-preservation starts and stops to hold instances, with reminders in between. Guarded by the
- * {@link io.rollcall.replication.Replica}'s lock; times are nanoseconds of the {@link ActiveClock}.
+ * {@link io.rollcall.replication.replica.Replica}'s lock; times are nanoseconds of the {@link ActiveClock}.
  */
 public final class HoldLog {
     private static final Logger log = LoggerFactory.getLogger(HoldLog.class);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A lease that ends or is replaced leaves the wheel at once, so clients that register repeatedly do not use more
  * memory.
  *
- * <p>Any thread may renew a lease; all other methods are guarded by the {@link io.rollcall.replication.Replica}'s lock,
+ * <p>Any thread may renew a lease; all other methods are guarded by the {@link io.rollcall.replication.replica.Replica}'s lock,
  * except where stated.
  */
 public final class LeaseBook {

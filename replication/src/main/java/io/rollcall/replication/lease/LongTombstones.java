@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The keys of removed instances whose long lease may still run at a node that has missed the removal. Their tombstones
  * must stay until then. A key has one entry, however often it is removed. Guarded by the
- * {@link io.rollcall.replication.Replica}'s lock; times are nanoseconds of the {@link ActiveClock}.
+ * {@link io.rollcall.replication.replica.Replica}'s lock; times are nanoseconds of the {@link ActiveClock}.
  */
 public final class LongTombstones {
     private static final Logger log = LoggerFactory.getLogger(LongTombstones.class);

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * has also merged everything that the home had written by that beat; otherwise a vouch could renew instances that the
  * home has already removed.
  *
- * <p>Guarded by the {@link io.rollcall.replication.Replica}'s lock, except that any thread may ask when a home vouched.
+ * <p>Guarded by the {@link io.rollcall.replication.replica.Replica}'s lock, except that any thread may ask when a home vouched.
  * Times are nanoseconds of the {@link ActiveClock}.
  */
 public final class Vouches {

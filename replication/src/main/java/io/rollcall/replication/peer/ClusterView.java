@@ -1,7 +1,7 @@
 package io.rollcall.replication.peer;
 
-import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

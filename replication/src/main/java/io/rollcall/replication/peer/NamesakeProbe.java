@@ -1,9 +1,9 @@
 package io.rollcall.replication.peer;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.Bucket;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * each answer says how long ago the peer last had a sign of life from every home. If no answer shows the other process
  * alive, it has ended or cannot be reached from here. In both cases this node may return, as after a restart.
  */
-final class NamesakeProbe {
+public final class NamesakeProbe {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** The summaries of a live home reach every peer within a few seconds, even in a large cluster. */
@@ -32,7 +32,7 @@ final class NamesakeProbe {
     private long sentAt;
     private boolean inFlight;
 
-    NamesakeProbe(Replica replica, PeerLinks links, Loop loop) {
+    public NamesakeProbe(Replica replica, PeerLinks links, Loop loop) {
         this.replica = replica;
         this.links = links;
         this.loop = loop;
@@ -40,14 +40,14 @@ final class NamesakeProbe {
         this.sentAt = aliveAt - INTERVAL.toNanos();
     }
 
-    boolean isGone() {
+    public boolean isGone() {
         return loop.nanos() - aliveAt > GONE_AFTER.toNanos();
     }
 
     /** Asks a random peer if it is time. To be called regularly. */
-    void round() {
+    public void round() {
         long now = loop.nanos();
-        List<Link> peers = links.matching(link -> link.isPeer() && link.isDue(now));
+        List<PeerLink> peers = links.matching(link -> link.isPeer() && link.isDue(now));
         if (!peers.isEmpty() && !inFlight && now - sentAt >= INTERVAL.toNanos()) {
             inFlight = true;
             sentAt = now;

@@ -1,11 +1,11 @@
 package io.rollcall.replication.peer;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.FromPeer;
-import io.rollcall.replication.wire.LaneItem;
 import io.rollcall.replication.wire.MalformedMessageException;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The links to all configured addresses. Their answers determine the state of each link. */
-final class PeerLinks {
+public final class PeerLinks {
     private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
 
     /** With more peers than this, a summary goes to {@link #SUMMARIES_TO_SOME} random peers, which relay its beats. */
@@ -33,7 +33,7 @@ final class PeerLinks {
     private static final int SUMMARIES_TO_SOME = 3;
 
     /** A peer that answers but has sent no request for this long cannot reach this node. */
-    static final Duration SILENT_AFTER = Duration.ofSeconds(10);
+    public static final Duration SILENT_AFTER = Duration.ofSeconds(10);
 
     /** Interval of attempts at an address that leads to this node itself or to a node with another address. */
     private static final Duration RETRY_EXCLUDED = Duration.ofSeconds(15);
@@ -42,8 +42,8 @@ final class PeerLinks {
     private final PeerTransport transport;
     private final Loop loop;
     private final RandomGenerator random;
-    private final int laneBound;
-    private final TreeMap<PeerAddress, Link> links = new TreeMap<>();
+    private final int outboxBound;
+    private final TreeMap<PeerAddress, PeerLink> links = new TreeMap<>();
     /** Time of the last request of each node, by name. Thread-safe. */
     private final ConcurrentHashMap<String, Long> lastRequests = new ConcurrentHashMap<>();
 
@@ -52,48 +52,47 @@ final class PeerLinks {
 
     private boolean stopped;
 
-    PeerLinks(Replica replica, PeerTransport transport, Loop loop, RandomGenerator random, int laneBound) {
+    public PeerLinks(Replica replica, PeerTransport transport, Loop loop, RandomGenerator random, int outboxBound) {
         this.replica = replica;
         this.transport = transport;
         this.loop = loop;
         this.random = random;
-        this.laneBound = laneBound;
+        this.outboxBound = outboxBound;
     }
 
-    void configure(Set<PeerAddress> addresses) {
+    public void configure(Set<PeerAddress> addresses) {
         links.keySet().retainAll(addresses);
-        addresses.forEach(address -> links.computeIfAbsent(address, added -> new Link(added, laneBound)));
+        addresses.forEach(address -> links.computeIfAbsent(address, added -> new PeerLink(added, outboxBound)));
     }
 
-    boolean isConfigured(Link link) {
+    boolean isConfigured(PeerLink link) {
         return links.get(link.address) == link;
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return stopped;
     }
 
-    Collection<Link> all() {
+    Collection<PeerLink> all() {
         return links.values();
     }
 
-    List<Link> matching(Predicate<Link> condition) {
+    public List<PeerLink> matching(Predicate<PeerLink> condition) {
         return links.values().stream().filter(condition).toList();
     }
 
-    Link random(List<Link> some) {
+    public PeerLink random(List<PeerLink> some) {
         return some.get(random.nextInt(some.size()));
     }
 
     /** Returns a link to a node, preferably one that answers: the node may have moved to another address. */
-    @Nullable
-    Link to(String name) {
-        Link found = null;
-        for (Link link : matching(each -> each.leadsTo(name))) {
+    public @Nullable PeerLink to(String name) {
+        PeerLink found = null;
+        for (PeerLink link : matching(each -> each.leadsTo(name))) {
             if (link.isAnswering()) {
                 return link;
             }
@@ -102,13 +101,14 @@ final class PeerLinks {
         return found;
     }
 
-    List<Link> forSummary() {
+    List<PeerLink> forSummary() {
         long now = loop.nanos();
-        List<Link> all = new ArrayList<>(matching(link -> link.isPeer() || link.isDue(now - RETRY_EXCLUDED.toNanos())));
+        List<PeerLink> all =
+                new ArrayList<>(matching(link -> link.isPeer() || link.isDue(now - RETRY_EXCLUDED.toNanos())));
         if (all.size() <= SUMMARIES_TO_ALL) {
             return all;
         }
-        List<Link> some = new ArrayList<>();
+        List<PeerLink> some = new ArrayList<>();
         for (int i = 0; i < SUMMARIES_TO_SOME; i++) {
             some.add(all.remove(random.nextInt(all.size())));
         }
@@ -116,18 +116,18 @@ final class PeerLinks {
     }
 
     /** Records a request of a peer. Any thread may call it. */
-    void requested(NodeId sender) {
+    public void requested(NodeId sender) {
         if (!sender.name().equals(replica.self().name())) {
             lastRequests.put(sender.name(), loop.nanos());
         }
     }
 
     /** Records how far a peer has merged this node's writes. Any thread may call it. */
-    void summarized(NodeId sender, LaneItem.Summary summary) {
+    public void summarized(NodeId sender, OutboxItem.Summary summary) {
         mergedThere.put(sender.name(), summary.seqOf(replica.self()));
     }
 
-    List<ClusterView.Peer> view() {
+    public List<ClusterView.Peer> view() {
         long now = loop.nanos();
         return links.values().stream()
                 .map(link -> link.view(mergedThere.getOrDefault(link.name(), 0L), now))
@@ -143,7 +143,7 @@ final class PeerLinks {
     }
 
     /** Sends a request. {@code whenDone} runs on the loop, with the answer of that kind, or null if there is none. */
-    void send(Link link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
+    public void send(PeerLink link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
         PeerRequest.Kind kind = request.kind();
         byte[] bytes = PeerCodec.encode(replica.self(), request);
         link.sent(kind, bytes.length);
@@ -162,7 +162,7 @@ final class PeerLinks {
      * Sends a request that earlier releases do not know. A failure therefore does not change the state of the link.
      * {@code whenDone} runs on the loop, with the answer, or null if there is none.
      */
-    void sendOptional(Link link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
+    public void sendOptional(PeerLink link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
         PeerRequest.Kind kind = request.kind();
         byte[] bytes = PeerCodec.encode(replica.self(), request);
         link.sent(kind, bytes.length);
@@ -195,7 +195,8 @@ final class PeerLinks {
         }
     }
 
-    private @Nullable FromPeer<PeerAnswer> process(Link link, PeerRequest.Kind kind, PeerReply reply, Decoded decoded) {
+    private @Nullable FromPeer<PeerAnswer> process(
+            PeerLink link, PeerRequest.Kind kind, PeerReply reply, Decoded decoded) {
         if (reply instanceof PeerReply.Failed failure) {
             reportLoss(link, failure.loss());
             failed(link, kind, failure.why(), Duration.ZERO);
@@ -216,7 +217,7 @@ final class PeerLinks {
         return answer;
     }
 
-    private void reportLoss(Link link, PeerReply.Loss loss) {
+    private void reportLoss(PeerLink link, PeerReply.Loss loss) {
         NodeId node = link.node();
         if (node != null && link.lost(loss)) {
             switch (loss) {
@@ -227,7 +228,7 @@ final class PeerLinks {
         }
     }
 
-    private void answered(Link link, FromPeer<PeerAnswer> answer) {
+    private void answered(PeerLink link, FromPeer<PeerAnswer> answer) {
         NodeId sender = answer.sender();
         if (link.answered(sender)) {
             log.info("{} at {} answers again", sender, link.address);
@@ -252,12 +253,12 @@ final class PeerLinks {
     }
 
     /** Whether another link with a lower address leads to the same node and answers. */
-    private boolean hasLowerAddress(NodeId node, Link link) {
+    private boolean hasLowerAddress(NodeId node, PeerLink link) {
         return links.headMap(link.address).values().stream()
                 .anyMatch(other -> other.isAnswering() && node.equals(other.node()));
     }
 
-    void failed(Link link, PeerRequest.Kind kind, String why, Duration retryAfter) {
+    void failed(PeerLink link, PeerRequest.Kind kind, String why, Duration retryAfter) {
         if (link.failed(kind, why, retryAfter, loop.nanos(), random.nextDouble())) {
             log.info("{} does not answer: {}", link.address, why);
         }

@@ -1,10 +1,7 @@
 package io.rollcall.replication.peer;
 
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -16,35 +13,40 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards renewals to the homes of their instances, in batches. The client already has its answer.
  *
  * <p>Any thread may call {@link #offer}; the rest is confined to the replicator's loop.
  */
-final class RenewalForwarder {
+public final class RenewalForwarder {
     /** How long a renewal waits for others to the same home. */
     private static final Duration LINGER = Duration.ofMillis(20);
 
     private static final int MAX_BATCH = 500;
 
-    
     private final PeerLinks links;
     private final Loop loop;
     private final Duration timeout;
-private final BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers;
+    private final BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers;
     private final ConcurrentLinkedQueue<InstanceRecord> offered = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     /** @param answers receives the home's answer to each renewal; null if there is none in time */
-RenewalForwarder(PeerLinks links, Loop loop, Duration timeout, BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers) {
-this.answers = answers;
+    public RenewalForwarder(
+            PeerLinks links,
+            Loop loop,
+            Duration timeout,
+            BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers) {
+        this.answers = answers;
         this.links = links;
         this.loop = loop;
         this.timeout = timeout;
     }
 
-    void offer(InstanceRecord renewed) {
+    public void offer(InstanceRecord renewed) {
         offered.add(renewed);
         if (scheduled.compareAndSet(false, true)) {
             loop.after(LINGER, this::send);
@@ -69,7 +71,7 @@ this.answers = answers;
     }
 
     private void send(PeerRequest.Forward request) {
-        Link link = links.to(request.home().name());
+        PeerLink link = links.to(request.home().name());
         if (link == null || !link.isAnswering() || links.isStopped()) {
             end(request, List.of());
             return;

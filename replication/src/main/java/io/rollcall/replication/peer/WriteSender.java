@@ -2,12 +2,12 @@ package io.rollcall.replication.peer;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.OwnWrite;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.OwnWrite;
+import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.FromPeer;
-import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
@@ -20,32 +20,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Fills and empties the lane of each peer. Confined to the replicator's loop, except {@link #offer}. */
-final class WriteSender {
+public final class WriteSender {
     private static final Logger log = LoggerFactory.getLogger(WriteSender.class);
 
     private final Replica replica;
     private final PeerLinks links;
     private final Loop loop;
-    private final Duration laneAwayAfter;
-    private final ConcurrentLinkedQueue<QueuedWrite> written = new ConcurrentLinkedQueue<>();
+    private final Duration outboxAwayAfter;
+    private final ConcurrentLinkedQueue<OutboxWrite> written = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile LongConsumer acknowledged = nanos -> {};
 
-    /** @param laneAwayAfter how long a peer may take no writes before its lane is dropped */
-    WriteSender(Replica replica, PeerLinks links, Loop loop, Duration laneAwayAfter) {
+    /** @param outboxAwayAfter how long a peer may take no writes before its lane is dropped */
+    public WriteSender(Replica replica, PeerLinks links, Loop loop, Duration outboxAwayAfter) {
         this.replica = replica;
         this.links = links;
         this.loop = loop;
-        this.laneAwayAfter = laneAwayAfter;
+        this.outboxAwayAfter = outboxAwayAfter;
     }
 
-    void onAcknowledged(LongConsumer listener) {
+    public void onAcknowledged(LongConsumer listener) {
         acknowledged = listener;
     }
 
     /** Queues a write. Called in the order of the writes, by any thread. */
-    void offer(OwnWrite write) {
-        written.add(new QueuedWrite(write.record(), write.sameContent(), loop.nanos()));
+    public void offer(OwnWrite write) {
+        written.add(new OutboxWrite(write.record(), write.sameContent(), loop.nanos()));
         if (scheduled.compareAndSet(false, true)) {
             loop.execute(() -> {
                 scheduled.set(false);
@@ -54,15 +54,15 @@ final class WriteSender {
         }
     }
 
-    void flush() {
+    public void flush() {
         fillLanes();
         links.all().forEach(this::flush);
     }
 
     private void fillLanes() {
-        List<Link> peers = links.matching(Link::isPeer);
-        for (QueuedWrite write = written.poll(); write != null; write = written.poll()) {
-            for (Link link : peers) {
+        List<PeerLink> peers = links.matching(PeerLink::isPeer);
+        for (OutboxWrite write = written.poll(); write != null; write = written.poll()) {
+            for (PeerLink link : peers) {
                 switch (link.lane.offer(write)) {
                     case QUEUED -> {}
                     case COALESCED -> replica.counters().count(ReplicationCounter.COALESCED);
@@ -72,7 +72,7 @@ final class WriteSender {
         }
     }
 
-    private void dropped(Link link, String why) {
+    private void dropped(PeerLink link, String why) {
         replica.counters().count(ReplicationCounter.LANE_DROPPED);
         if (link.lane.reportDrop()) {
             log.warn("{} lacks the newest writes of this node, because {}. It will copy them later", link.address, why);
@@ -80,20 +80,20 @@ final class WriteSender {
     }
 
     /** Sends a new summary, which also renews the leases of this node's instances at the peers. */
-    void summarize() {
+    public void summarize() {
         replica.protocol().countBeat();
-        LaneItem.Summary summary = replica.protocol().summary();
+        OutboxItem.Summary summary = replica.protocol().summary();
         // Filled after the summary was made, so that the lanes contain all writes that it counts.
         fillLanes();
         NodeId self = replica.self();
         long ownSeq = summary.seqOf(self);
-        for (Link link : links.forSummary()) {
+        for (PeerLink link : links.forSummary()) {
             link.lane.summarize(self, summary, ownSeq);
             flush(link);
         }
     }
 
-    private void flush(Link link) {
+    private void flush(PeerLink link) {
         if (!links.isStopped()
                 && links.isConfigured(link)
                 && link.lane.isDue()
@@ -103,11 +103,11 @@ final class WriteSender {
         }
     }
 
-    private void send(Link link, PeerRequest.Batch batch) {
+    private void send(PeerLink link, PeerRequest.Batch batch) {
         links.send(link, batch, answer -> answered(link, answer));
     }
 
-    private void answered(Link link, @Nullable FromPeer<PeerAnswer> answer) {
+    private void answered(PeerLink link, @Nullable FromPeer<PeerAnswer> answer) {
         if (!links.isConfigured(link)) {
             return;
         }
@@ -127,8 +127,8 @@ final class WriteSender {
             links.failed(link, PeerRequest.Kind.BATCH, "it asks for contents that it was sent", Duration.ZERO);
         }
         long now = loop.nanos();
-        if (link.lane.failed(now) > laneAwayAfter.toNanos() && link.lane.drop()) {
-            dropped(link, "it has taken nothing for " + laneAwayAfter.toSeconds() + " s");
+        if (link.lane.failed(now) > outboxAwayAfter.toNanos() && link.lane.drop()) {
+            dropped(link, "it has taken nothing for " + outboxAwayAfter.toSeconds() + " s");
         }
         loop.after(link.pause(now), () -> flush(link));
     }

@@ -1,8 +1,4 @@
-/**
- * The traffic between nodes: a lane for each peer, requests to peers, and answers to them. All
- * classes are confined to one {@link io.rollcall.client.loop.Loop}, except where stated, and reach peers through
- * {@link io.rollcall.replication.peer.PeerTransport}.
- */
+/** The links to the peers, and the senders of own writes and forwarded renewals. */
 @NullMarked
 package io.rollcall.replication.peer;
 

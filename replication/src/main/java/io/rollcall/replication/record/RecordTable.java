@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * All records of a node, the newest for each key, and the stream of each writer. Merging is idempotent, commutative and
  * associative: any order gives the same table.
  *
- * <p>Writes and reads of streams are guarded by the lock of {@link io.rollcall.replication.Replica}. Any thread may
+ * <p>Writes and reads of streams are guarded by the lock of {@link io.rollcall.replication.replica.Replica}. Any thread may
  * read single records.
  */
 public final class RecordTable {

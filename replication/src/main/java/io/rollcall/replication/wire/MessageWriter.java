@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.smile.SmileFactory;
 import com.fasterxml.jackson.dataformat.smile.SmileGenerator;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;

@@ -2,6 +2,7 @@ package io.rollcall.replication.wire;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.Bucket;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;

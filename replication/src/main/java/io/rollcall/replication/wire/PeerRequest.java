@@ -1,6 +1,7 @@
 package io.rollcall.replication.wire;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
@@ -72,18 +73,18 @@ public sealed interface PeerRequest {
     void write(MessageWriter out) throws IOException;
 
     /** The next elements of a lane. */
-    record Batch(List<LaneItem> items) implements PeerRequest {
+    record Batch(List<OutboxItem> items) implements PeerRequest {
         public Batch {
             items = List.copyOf(items);
         }
 
         private static Batch read(MessageReader in) throws IOException {
-            return new Batch(in.list("items", WireLimits.LISTED, LaneItem::read));
+            return new Batch(in.list("items", WireLimits.LISTED, OutboxItem::read));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.objects("items", items, LaneItem::write);
+            out.objects("items", items, OutboxItem::write);
         }
     }
 

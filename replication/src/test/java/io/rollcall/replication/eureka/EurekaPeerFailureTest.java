@@ -170,7 +170,7 @@ class EurekaPeerFailureTest {
 
     @Test
     void a_full_queue_drops_and_counts_the_oldest_change() {
-        Rig small = Rig.compared(new EurekaSettings(Duration.ofMillis(500), 10, 1_000_000));
+        Rig small = Rig.compared(new EurekaPeerSettings(Duration.ofMillis(500), 10, 1_000_000));
         List<String> ids = small.many(15);
         small.pass(600);
 
@@ -226,7 +226,7 @@ class EurekaPeerFailureTest {
 
     @Test
     void the_batch_delay_is_configurable() {
-        Rig quick = Rig.compared(EurekaSettings.DEFAULT.with(Duration.ofMillis(20), 1_000_000));
+        Rig quick = Rig.compared(EurekaPeerSettings.DEFAULT.with(Duration.ofMillis(20), 1_000_000));
         quick.register(up("a", 0));
         quick.pass(20);
         assertThat(quick.eureka.items()).containsExactly("Register a");

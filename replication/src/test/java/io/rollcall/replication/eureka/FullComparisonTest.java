@@ -10,9 +10,9 @@ import static io.rollcall.testkit.Instances.registered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;

@@ -6,14 +6,14 @@ import static io.rollcall.replication.InstanceFixtures.key;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.InstanceFixtures;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicaSettings;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
@@ -37,10 +37,10 @@ final class Rig {
     final EurekaPeers peers;
 
     Rig() {
-        this(EurekaSettings.DEFAULT);
+        this(EurekaPeerSettings.DEFAULT);
     }
 
-    Rig(EurekaSettings settings) {
+    Rig(EurekaPeerSettings settings) {
         loop.timeOfDay(Instant.ofEpochMilli(START));
         replica = new Replica(
                 new NodeId("a", START), ReplicaSettings.DEFAULT, loop, loop::nanos, new DigestKey(1, 2), change -> {});
@@ -50,10 +50,10 @@ final class Rig {
 
     /** Creates a rig that has completed the comparison with one empty Eureka server. */
     static Rig compared() {
-        return compared(EurekaSettings.DEFAULT);
+        return compared(EurekaPeerSettings.DEFAULT);
     }
 
-    static Rig compared(EurekaSettings settings) {
+    static Rig compared(EurekaPeerSettings settings) {
         Rig rig = new Rig(settings);
         rig.peers.peers(Set.of(OLD));
         rig.peers.start();

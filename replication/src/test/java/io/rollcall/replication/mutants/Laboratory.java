@@ -22,7 +22,7 @@ import javax.tools.ToolProvider;
  */
 final class Laboratory {
     static final Path SOURCES = Path.of("src/main/java/io/rollcall/replication");
-    private static final String SIMULATOR = "io.rollcall.replication.sim.FirstFailure";
+    private static final String SIMULATOR = "io.rollcall.replication.sim.scenario.FirstFailure";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Path LAUNCHER = Path.of(System.getProperty("java.home"), "bin", "java");
 

@@ -1,6 +1,5 @@
 package io.rollcall.replication.mutants;
 
-import java.util.stream.Stream;
 import io.rollcall.replication.sim.Bias;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A fault to be planted.
@@ -103,9 +103,11 @@ record Mutant(String name, String meaning, Bias bias, int seeds, List<Patch> fau
         return sources;
     }
 
-private static Path find(Path root, String name) throws IOException {
-try (Stream<Path> files = Files.walk(root)) {
-return files.filter(file -> file.endsWith(name)).findFirst().orElseThrow(() -> new IllegalStateException("there is no " + name));
-}
-}
+    private static Path find(Path root, String name) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.endsWith(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("there is no " + name));
+        }
+    }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Shows that the simulator sees what it is there to see: each fault that is planted breaks one of its rules.
  * {@code -Dmutant=floor} tries only those whose names have that in them.
  */
-@Tag("mutants")
+@Tag("system")
 class MutantsTest {
     private static final int AT_ONCE = 2;
     /** The rarest fault needs over 700 histories, which take five minutes on an idle processor. */

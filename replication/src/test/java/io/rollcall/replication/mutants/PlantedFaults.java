@@ -128,8 +128,8 @@ final class PlantedFaults {
                                 "coalesced-late",
                                 "a newer write goes to the end, and the older one's place counts as sent",
                                 "Outbox.java",
-                                "waiting.put(taken, new QueuedWrite(write.record(), known, acceptedAt)); return false;",
-                                "waiting.remove(taken); waiting.put(seq, new QueuedWrite(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
+                                "waiting.put(taken, new OutboxWrite(write.record(), known, acceptedAt)); return false;",
+                                "waiting.remove(taken); waiting.put(seq, new OutboxWrite(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
                         .without("Outbox.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
                 Mutant.of(
                         "one-too-far",
@@ -141,8 +141,8 @@ final class PlantedFaults {
                         "failed-batch-forgotten",
                         "what was in a batch that did not arrive is not sent again",
                         "Outbox.java",
-                        "TreeMap<Long, QueuedWrite> back = inFlight;",
-                        "TreeMap<Long, QueuedWrite> back = new TreeMap<>();"),
+                        "TreeMap<Long, OutboxWrite> back = inFlight;",
+                        "TreeMap<Long, OutboxWrite> back = new TreeMap<>();"),
                 Mutant.of(
                                 "batch-counts-what-waits",
                                 "a batch says that it goes up to what waits behind it",

@@ -33,11 +33,11 @@ public enum Bias {
         this.orphanTtl = Duration.ofSeconds(orphanSeconds);
     }
 
-    Duration tombstoneTtl() {
+    public Duration tombstoneTtl() {
         return tombstoneTtl;
     }
 
-    Duration orphanTtl() {
+    public Duration orphanTtl() {
         return orphanTtl;
     }
 }

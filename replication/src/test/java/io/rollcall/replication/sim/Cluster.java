@@ -62,13 +62,12 @@ public final class Cluster {
     }
 
     /** Returns the machine with this address, or null. */
-    @Nullable
-    Machine at(PeerAddress address) {
+    public @Nullable Machine at(PeerAddress address) {
         return addresses.get(address);
     }
 
     /** Sets the listener for nodes that crash. */
-    void onEnd(Consumer<NodeLife> listener) {
+    public void onEnd(Consumer<NodeLife> listener) {
         whenEnded = listener;
     }
 
@@ -84,7 +83,7 @@ public final class Cluster {
      * All addresses; for half of the machines including their own, because operators often give all nodes the same
      * list.
      */
-    Set<PeerAddress> peersOf(Machine machine) {
+    public Set<PeerAddress> peersOf(Machine machine) {
         Set<PeerAddress> peers = new LinkedHashSet<>(addresses.keySet());
         if (machine.number() % 2 == 0) {
             peers.remove(machine.address());

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** How clients reach nodes: the order in which they try them, the nodes that they cannot reach, and lost answers. */
-final class Doors {
+public final class Doors {
     private final Cluster cluster;
     private final Chance chance;
     private final Set<Shut> shut = new HashSet<>();
@@ -16,7 +16,7 @@ final class Doors {
 
     private record Shut(FleetClient client, Machine machine) {}
 
-    Doors(Cluster cluster, Chance chance) {
+    public Doors(Cluster cluster, Chance chance) {
         this.cluster = cluster;
         this.chance = chance;
     }
@@ -36,16 +36,16 @@ final class Doors {
         return order;
     }
 
-    void shut(FleetClient client, Machine machine) {
+    public void shut(FleetClient client, Machine machine) {
         shut.add(new Shut(client, machine));
     }
 
-    void openAll() {
+    public void openAll() {
         shut.clear();
     }
 
     /** Begins or ends an outage, in which no client reaches any node. */
-    void outage(boolean begins) {
+    public void outage(boolean begins) {
         allShut = begins;
     }
 
@@ -53,7 +53,7 @@ final class Doors {
         return allShut || (!shut.isEmpty() && shut.contains(new Shut(client, machine)));
     }
 
-    void answerLoss(double probability) {
+    public void answerLoss(double probability) {
         answerLoss = probability;
     }
 

@@ -6,9 +6,9 @@ import static io.rollcall.testkit.Instances.registered;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The client of one instance. It registers, renews every 30 s for a lease of 90 s, uses another node when one does not
  * answer, and registers again after a 404.
  */
-final class FleetClient {
-    static final Duration LEASE = Duration.ofSeconds(90);
-    static final Duration BEAT = Duration.ofSeconds(30);
+public final class FleetClient {
+    public static final Duration LEASE = Duration.ofSeconds(90);
+    public static final Duration BEAT = Duration.ofSeconds(30);
     private static final Duration SET_RIGHT_AT = Duration.ofMinutes(5);
     /** How long a patient client waits for an answer of a silent host before it uses another node. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -65,10 +65,10 @@ final class FleetClient {
      * @param stamps the source of its statements' timestamps
      * @param patient whether it waits for minutes if a host neither answers nor refuses, as Spring does
      */
-    record Nature(long clockAheadMillis, boolean balanced, boolean sendsStamp, Stamps stamps, boolean patient) {}
+    public record Nature(long clockAheadMillis, boolean balanced, boolean sendsStamp, Stamps stamps, boolean patient) {}
 
     /** The source of the timestamps of a client's statements. */
-    enum Stamps {
+    public enum Stamps {
         /** The client's clock, but never a lower value than before. */
         RISING,
         /** The client's clock, which is corrected in the middle of the run. */
@@ -77,7 +77,7 @@ final class FleetClient {
         STANDING
     }
 
-    FleetClient(Kernel kernel, Doors doors, Trace trace, InstanceKey key, Nature nature, Chance chance) {
+    public FleetClient(Kernel kernel, Doors doors, Trace trace, InstanceKey key, Nature nature, Chance chance) {
         this.kernel = kernel;
         this.doors = doors;
         this.trace = trace;
@@ -107,7 +107,7 @@ final class FleetClient {
 
     // Requests
 
-    void beat() {
+    public void beat() {
         if (!alive || isWaiting()) {
             return;
         }
@@ -135,7 +135,7 @@ final class FleetClient {
         return registered(saying(up(key.id()), says).withLastDirtyTimestamp(dirty));
     }
 
-    void update() {
+    public void update() {
         if (alive) {
             beforeThat = registered;
             restate();
@@ -143,7 +143,7 @@ final class FleetClient {
     }
 
     /** Repeats the registration before the last update, as a proxy between the client and the registry might do. */
-    void repeatOldRegistration() {
+    public void repeatOldRegistration() {
         RegisteredInstance old = beforeThat;
         NodeLife life = doors.any(chance).life();
         if (nature.stamps == Stamps.RISING
@@ -163,7 +163,7 @@ final class FleetClient {
         register();
     }
 
-    void cancel() {
+    public void cancel() {
         if (!alive) {
             return;
         }
@@ -175,14 +175,14 @@ final class FleetClient {
         toldBy = null;
     }
 
-    void die() {
+    public void die() {
         if (alive) {
             trace.line(() -> key.id() + " dies");
             alive = false;
         }
     }
 
-    void comeBack() {
+    public void comeBack() {
         if (!alive) {
             alive = true;
             cancelled = false;
@@ -249,7 +249,7 @@ final class FleetClient {
     }
 
     /** Records that a request about this instance has reached a node, which may renew the lease. */
-    void touched() {
+    public void touched() {
         heardAt = kernel.now();
     }
 
@@ -264,16 +264,16 @@ final class FleetClient {
 
     // State
 
-    InstanceKey key() {
+    public InstanceKey key() {
         return key;
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return alive;
     }
 
     /** Whether it would wait for this machine if that fell silent. */
-    boolean waitsAt(Machine host) {
+    public boolean waitsAt(Machine host) {
         return alive && nature.patient && machine == host;
     }
 
@@ -282,25 +282,25 @@ final class FleetClient {
         return machine;
     }
 
-    boolean isCancelled() {
+    public boolean isCancelled() {
         return cancelled;
     }
 
     /** Whether nodes can determine the newest of its statements, even after they have lost some. */
-    boolean tellsNewest() {
+    public boolean tellsNewest() {
         return nature.sendsStamp && nature.stamps != Stamps.STANDING;
     }
 
-    boolean isSetRight() {
+    public boolean isSetRight() {
         return nature.stamps == Stamps.SET_RIGHT;
     }
 
-    String says() {
+    public String says() {
         return says;
     }
 
     /** When a node last received a request for it, whether or not the client received the answer. */
-    long heardAt() {
+    public long heardAt() {
         return heardAt;
     }
 
@@ -309,7 +309,7 @@ final class FleetClient {
      * expired. After a cancel, a client whose clock is too far ahead is an exception: it cannot return before its next
      * renewal.
      */
-    boolean isOwedBy(NodeLife life) {
+    public boolean isOwedBy(NodeLife life) {
         return toldBy == life
                 && life.machine().leaseNanos() - toldAt < LEASE.toNanos()
                 && !(everCancelled && (nature.clockAheadMillis > 100_000 || !tellsNewest()));

@@ -68,19 +68,19 @@ public final class Machine implements Kernel.Host, InstantSource {
 
     // Entries kept elsewhere
 
-    boolean keeps(InstanceKey key) {
+    public boolean keeps(InstanceKey key) {
         return kept.contains(key);
     }
 
     /** Records that the entry of a key is kept outside the replica. */
-    void keep(InstanceKey key) {
+    public void keep(InstanceKey key) {
         if (kept.add(key) && life != null) {
             life.keeps(key);
         }
     }
 
     /** Records that the entry of a key is no longer kept outside the replica. */
-    void keepNoMore(InstanceKey key) {
+    public void keepNoMore(InstanceKey key) {
         kept.remove(key);
     }
 
@@ -118,12 +118,12 @@ public final class Machine implements Kernel.Host, InstantSource {
         standsStillUntil = kernel.now() + time.toNanos();
     }
 
-    boolean isStandingStill() {
+    public boolean isStandingStill() {
         return standsStillUntil > kernel.now();
     }
 
     /** Returns the total duration of all pauses so far, or more if some overlapped. */
-    long stoodStillNanos() {
+    public long stoodStillNanos() {
         return stoodStill;
     }
 
@@ -173,13 +173,13 @@ public final class Machine implements Kernel.Host, InstantSource {
     }
 
     /** Cuts the power: the node ends, and connections to it are not even refused until a node starts again. */
-    void goDark() {
+    public void goDark() {
         crash();
         dark = true;
     }
 
     /** Whether a client that connects gets neither an answer nor a refusal. */
-    boolean isSilent() {
+    public boolean isSilent() {
         return dark || isStandingStill();
     }
 

@@ -6,7 +6,7 @@ import io.rollcall.replication.wire.PeerRequest;
 import java.util.regex.Pattern;
 
 /** Converts messages between nodes to text, for display. */
-final class Messages {
+public final class Messages {
     private static final Pattern STATEMENT = Pattern.compile("statement=(\\w+) \\{.*?\"metadata\":(\\{[^}]*})[^}]*}");
     private static final Pattern VERSION = Pattern.compile(
             "Version\\[dirty=(\\d+), life=(\\d+), cancelled=(\\w+), epoch=(\\d+), tombstone=(\\w+), contentHash=-?\\d+,"
@@ -24,7 +24,7 @@ final class Messages {
         return NOISE.matcher(shorter).replaceAll("");
     }
 
-    static String request(PeerRequest.Kind kind, byte[] bytes) {
+    public static String request(PeerRequest.Kind kind, byte[] bytes) {
         try {
             return brief(PeerCodec.decodeRequest(kind, bytes).message().toString());
         } catch (MalformedMessageException bad) {

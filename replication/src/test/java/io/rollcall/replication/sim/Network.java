@@ -26,7 +26,7 @@ public final class Network implements Cluster.Wires {
     private boolean narrow;
 
     /** One direction between two machines. */
-    record Link(Machine from, Machine to) {}
+    public record Link(Machine from, Machine to) {}
 
     /**
      * The quality of the network.

@@ -3,13 +3,13 @@ package io.rollcall.replication.sim;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.PersistentKeys;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.peer.PeerReplicator;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
@@ -118,11 +118,11 @@ public final class NodeLife {
     }
 
     /** The notes as a listener for their changes knows them. */
-    Map<InstanceKey, InstanceStatus> notes() {
+    public Map<InstanceKey, InstanceStatus> notes() {
         return notes;
     }
 
-    Map<InstanceKey, LiveInstance> told() {
+    public Map<InstanceKey, LiveInstance> told() {
         return told;
     }
 
@@ -138,7 +138,7 @@ public final class NodeLife {
     }
 
     /** Time since its start. */
-    Duration age() {
+    public Duration age() {
         return Duration.ofNanos(kernel.now() - startedAt);
     }
 
@@ -158,15 +158,15 @@ public final class NodeLife {
         return replicator;
     }
 
-    SimLoop loop() {
+    public SimLoop loop() {
         return loop;
     }
 
-    void peers(Set<PeerAddress> addresses) {
+    public void peers(Set<PeerAddress> addresses) {
         replicator.peers(addresses);
     }
 
-    byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {
+    public byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {
         return replicator.answer(kind, request);
     }
 

@@ -1,8 +1,8 @@
 package io.rollcall.replication.sim;
 
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.ReplicaSettings;
-import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.replication.ReplicatorSettings;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import java.time.Duration;
 
 /** The settings of all nodes of a simulated cluster. */
@@ -11,27 +11,28 @@ public record SimSettings(ReplicaSettings replica, ReplicatorSettings replicator
     public static final SimSettings PRODUCTION = new SimSettings(ReplicaSettings.DEFAULT, ReplicatorSettings.DEFAULT);
 
     static final Duration LONGEST_LEASE = Duration.ofMinutes(2);
-    static final Duration TOMBSTONE_TTL = Bias.NONE.tombstoneTtl();
-    static final Duration ORPHAN_TTL = Bias.NONE.orphanTtl();
+    public static final Duration TOMBSTONE_TTL = Bias.NONE.tombstoneTtl();
+    public static final Duration ORPHAN_TTL = Bias.NONE.orphanTtl();
 
     /** How long the instances of a silent host stay listed, in runs with this feature. */
-    static final Duration SILENT_HOME = Duration.ofMinutes(4);
+    public static final Duration SILENT_HOME = Duration.ofMinutes(4);
 
     /** Retention times short enough to expire within a run. */
-    static final SimSettings SHORT_AGES = shortAges(false, ReplicatorSettings.DEFAULT.partBytes());
+    public static final SimSettings SHORT_AGES = shortAges(false, ReplicatorSettings.DEFAULT.partBytes());
 
-    static SimSettings shortAges(boolean selfPreservation, int partBytes) {
+    public static SimSettings shortAges(boolean selfPreservation, int partBytes) {
         return of(Bias.NONE, selfPreservation, partBytes);
     }
 
     /** The same, but the instances of a silent home stay listed. */
-    static final SimSettings SILENT_HOMES = of(Bias.NONE, false, ReplicatorSettings.DEFAULT.partBytes(), SILENT_HOME);
+    public static final SimSettings SILENT_HOMES =
+            of(Bias.NONE, false, ReplicatorSettings.DEFAULT.partBytes(), SILENT_HOME);
 
     static SimSettings of(Bias bias, boolean selfPreservation, int partBytes) {
         return of(bias, selfPreservation, partBytes, Duration.ZERO);
     }
 
-    static SimSettings of(Bias bias, boolean selfPreservation, int partBytes, Duration silentHome) {
+    public static SimSettings of(Bias bias, boolean selfPreservation, int partBytes, Duration silentHome) {
         ReplicaSettings replica = ReplicaSettings.DEFAULT;
         replica = Settings.with(replica, "longestLease", LONGEST_LEASE);
         replica = Settings.with(replica, "selfPreservation", selfPreservation);

@@ -27,7 +27,7 @@ public final class Trace {
         return new Trace(lines);
     }
 
-    void clock(LongSupplier nanos) {
+    public void clock(LongSupplier nanos) {
         clock = nanos;
     }
 

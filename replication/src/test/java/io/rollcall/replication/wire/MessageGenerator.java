@@ -7,6 +7,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -153,19 +154,20 @@ public final class MessageGenerator {
         return new RecordName(key(), any(List.of(RecordName.Of.values())));
     }
 
-    private LaneItem.Write write() {
+    private OutboxItem.Write write() {
         return random.nextBoolean()
-                ? new LaneItem.Write.Whole(record())
-                : new LaneItem.Write.ByHash(key(), version(), dot());
+                ? new OutboxItem.Write.Whole(record())
+                : new OutboxItem.Write.ByHash(key(), version(), dot());
     }
 
-    private LaneItem item() {
+    private OutboxItem item() {
         if (random.nextBoolean()) {
             long from = natural() / 2;
-            return new LaneItem.Push(from, from + natural() / 2, some(this::write));
+            return new OutboxItem.Push(from, from + natural() / 2, some(this::write));
         }
-        return new LaneItem.Summary(
-                some(() -> new LaneItem.Summary.Progress(node(), natural(), natural(), any(List.of(Silence.values())))),
+        return new OutboxItem.Summary(
+                some(() ->
+                        new OutboxItem.Summary.Progress(node(), natural(), natural(), any(List.of(Silence.values())))),
                 retired(),
                 List.copyOf(new LinkedHashSet<>(some(this::node))));
     }

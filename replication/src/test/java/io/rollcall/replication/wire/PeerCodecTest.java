@@ -3,6 +3,7 @@ package io.rollcall.replication.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
@@ -46,11 +47,12 @@ class PeerCodecTest {
 
     @Test
     void a_summary_of_three_nodes_has_less_than_150_bytes() {
-        List<LaneItem.Summary.Progress> writers = new ArrayList<>();
+        List<OutboxItem.Summary.Progress> writers = new ArrayList<>();
         for (String name : List.of("registry-a", "registry-b", "registry-c")) {
-            writers.add(new LaneItem.Summary.Progress(new NodeId(name, 1_900_000_000_000L), 1_234_567, 86_400));
+            writers.add(new OutboxItem.Summary.Progress(new NodeId(name, 1_900_000_000_000L), 1_234_567, 86_400));
         }
-        PeerRequest summary = new PeerRequest.Batch(List.of(new LaneItem.Summary(writers, new TreeMap<>(), List.of())));
+        PeerRequest summary =
+                new PeerRequest.Batch(List.of(new OutboxItem.Summary(writers, new TreeMap<>(), List.of())));
         assertThat(PeerCodec.encode(writers.get(0).writer(), summary)).hasSizeLessThan(150);
     }
 
@@ -58,7 +60,7 @@ class PeerCodecTest {
     void a_takeover_by_hash_has_less_than_120_bytes() {
         MessageGenerator generator = new MessageGenerator(1);
         NodeId home = new NodeId("registry-a", 1_900_000_000_000L);
-        List<LaneItem.Write> writes = new ArrayList<>();
+        List<OutboxItem.Write> writes = new ArrayList<>();
         for (int i = 1; i <= 1_000; i++) {
             Version version = new Version(
                     1_900_000_000_000L + i,
@@ -69,9 +71,9 @@ class PeerCodecTest {
                     generator.random().nextLong(),
                     home);
             InstanceKey key = new InstanceKey("ORDERS", "host-" + i + ".example.internal:orders:8080");
-            writes.add(new LaneItem.Write.ByHash(key, version, new Dot(home, 1_000_000 + i)));
+            writes.add(new OutboxItem.Write.ByHash(key, version, new Dot(home, 1_000_000 + i)));
         }
-        PeerRequest takeover = new PeerRequest.Batch(List.of(new LaneItem.Push(1_000_000, 1_001_000, writes)));
+        PeerRequest takeover = new PeerRequest.Batch(List.of(new OutboxItem.Push(1_000_000, 1_001_000, writes)));
         assertThat(PeerCodec.encode(home, takeover)).hasSizeLessThan(120 * writes.size());
     }
 

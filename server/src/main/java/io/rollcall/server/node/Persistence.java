@@ -1,13 +1,13 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.raft.MemberCertificates;
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.RaftEnvironment;
-import io.rollcall.raft.RaftSettings;
 import io.rollcall.raft.RaftStore;
-import io.rollcall.raft.StoreStatus;
-import io.rollcall.raft.StoreStatus.State;
+import io.rollcall.raft.model.MemberCertificates;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;

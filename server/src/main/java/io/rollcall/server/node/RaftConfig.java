@@ -1,7 +1,7 @@
 package io.rollcall.server.node;
 
-import io.rollcall.raft.PeerSecurity;
-import io.rollcall.raft.RaftSettings;
+import io.rollcall.raft.model.PeerSecurity;
+import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;

@@ -2,10 +2,10 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.StoreStatus;
-import io.rollcall.raft.StoreStatus.State;
 import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.ProposeResult.Fate;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.registry.ChangeResult;

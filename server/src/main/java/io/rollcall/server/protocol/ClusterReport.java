@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol;
 
-import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.tls.TlsReport;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Durations;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.ProblemException;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;
-import io.rollcall.replication.RegistryFullException;
+import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;

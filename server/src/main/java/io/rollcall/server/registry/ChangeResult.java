@@ -1,7 +1,7 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.request.RequestOutcome;
 import java.util.concurrent.CompletableFuture;
 
 /** The result of a change: which store handles it, and its answer. */

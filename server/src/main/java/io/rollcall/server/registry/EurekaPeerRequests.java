@@ -1,6 +1,6 @@
 package io.rollcall.server.registry;
 
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import java.util.concurrent.atomic.LongAdder;

@@ -7,10 +7,10 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.health.spec.CheckSpec;
 import io.rollcall.server.registry.history.EventType;
@@ -107,7 +107,7 @@ public final class Registry {
     /**
      * Fast path for clients. If it returns false, nothing was changed, and {@link #register} gives the answer.
      *
-     * @throws io.rollcall.replication.RegistryFullException if a limit refuses the instance
+     * @throws io.rollcall.replication.replica.state.RegistryFullException if a limit refuses the instance
      */
     public boolean registerEphemeral(RegisteredInstance incoming) {
         InstanceKey key = incoming.key().requireAddressable();

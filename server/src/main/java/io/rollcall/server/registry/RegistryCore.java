@@ -2,10 +2,10 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.DigestKey;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;

@@ -2,11 +2,11 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.replication.Admission;
-import io.rollcall.replication.RegistryFullException;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -19,7 +19,7 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
  * The limits of the registry, for ephemeral instances and persistent entries together: their number, their share of the
  * heap budget, and the size to which one can grow. Thread-safe.
  */
-public final class RegistryLimits implements Admission {
+public final class RegistryLimits implements GrowthLimits {
     /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
     private static final int REPETITION_BYTES = 256;
 

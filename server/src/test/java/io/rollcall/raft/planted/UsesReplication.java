@@ -1,6 +1,6 @@
 package io.rollcall.raft.planted;
 
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.request.RequestOutcome;
 
 public final class UsesReplication {
     RequestOutcome outcome = RequestOutcome.DONE;

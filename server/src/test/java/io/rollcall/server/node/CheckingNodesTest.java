@@ -2,7 +2,7 @@ package io.rollcall.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.raft.StoreStatus.MemberAt;
+import io.rollcall.raft.model.StoreStatus.MemberAt;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.HttpTarget;

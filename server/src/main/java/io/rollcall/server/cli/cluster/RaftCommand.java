@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.raft.MembershipResult;
+import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;

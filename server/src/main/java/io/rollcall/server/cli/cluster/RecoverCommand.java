@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.raft.GroupRecovery;
-import io.rollcall.raft.Member;
-import io.rollcall.raft.StoppedMember;
-import io.rollcall.raft.StoreStatus.MemberAt;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.StoreStatus.MemberAt;
+import io.rollcall.raft.recovery.GroupRecovery;
+import io.rollcall.raft.recovery.StoppedMember;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PasswordPrompt;

@@ -2,7 +2,7 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.client.tls.UnusableFileException;
-import io.rollcall.raft.Member;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;

@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.protocol.Finding;
 import java.time.Duration;

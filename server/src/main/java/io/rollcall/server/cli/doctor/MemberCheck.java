@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.raft.Member;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Finding;

@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.raft.Member;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.demo.FreePorts;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.HttpAddress;

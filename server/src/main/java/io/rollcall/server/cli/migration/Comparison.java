@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.replication.record.DirtyCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,7 +56,10 @@ final class Comparison {
             byKey.merge(
                     instance.key(),
                     instance,
-                    (one, other) -> DirtyCheck.of(other.instance().lastDirtyTimestamp(), one.instance().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
+                    (one, other) -> DirtyCheck.of(
+                                            other.instance().lastDirtyTimestamp(),
+                                            one.instance().lastDirtyTimestamp())
+                                    == DirtyCheck.OLDER_409
                             ? one
                             : other);
         }

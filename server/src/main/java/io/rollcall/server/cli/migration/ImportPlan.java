@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.replication.record.DirtyCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.rollcall.server.platform.config;
 
 import io.rollcall.client.settings.Setting;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.raft.Member;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.registry.health.spec.CheckRules;
 import java.net.InetAddress;

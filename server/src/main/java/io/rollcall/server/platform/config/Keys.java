@@ -2,9 +2,9 @@ package io.rollcall.server.platform.config;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.settings.Setting;
-import io.rollcall.raft.Member;
-import io.rollcall.replication.ReplicaSettings;
-import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.raft.model.Member;
+import io.rollcall.replication.ReplicatorSettings;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.PeerSource;
 import io.rollcall.server.platform.network.AllowList;

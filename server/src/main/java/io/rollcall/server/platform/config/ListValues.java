@@ -1,6 +1,6 @@
 package io.rollcall.server.platform.config;
 
-import io.rollcall.raft.Member;
+import io.rollcall.raft.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

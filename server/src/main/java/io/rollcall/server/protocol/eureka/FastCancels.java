@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.wire.HeaderBytes;

@@ -6,7 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.raft.entry.Command;
-import io.rollcall.replication.RegistryFullException;
+import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.server.platform.http.guard.BodyAccess;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.Problem;

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.replication.ReplicationCounter;
-import io.rollcall.replication.ReplicationCounters;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;

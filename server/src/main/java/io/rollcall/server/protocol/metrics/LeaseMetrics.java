@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
-import io.rollcall.replication.ReplicationCounters;
 import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;

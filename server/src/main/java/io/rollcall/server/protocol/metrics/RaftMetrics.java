@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.StoreStatus;
+import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;

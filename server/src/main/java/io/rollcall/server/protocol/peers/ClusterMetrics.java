@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.replication.peer.PeerReplicator;
+import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;

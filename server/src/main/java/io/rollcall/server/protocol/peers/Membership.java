@@ -2,13 +2,13 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.PeerReplicator;
+import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.peer.PeerReplicator;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
-import io.rollcall.replication.peer.ReplicatorSettings;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.Environment;
@@ -56,7 +56,7 @@ final class Membership implements Feature.Part, Peers {
     private static final String REPAIR = "clients register again when they renew, and cancelled instances expire";
 
     /** A waiting write takes about 200 bytes, so the lane of a slow peer takes at most a fortieth of the heap. */
-    private static final int HEAP_BYTES_PER_LANE_WRITE = 8_192;
+    private static final int HEAP_BYTES_PER_OUTBOX_WRITE = 8_192;
 
     private static final Set<ClusterView.Link> UNHEARD =
             EnumSet.of(ClusterView.Link.NEW, ClusterView.Link.DOWN, ClusterView.Link.ONE_WAY);
@@ -104,8 +104,8 @@ final class Membership implements Feature.Part, Peers {
 
     private static ReplicatorSettings settings(Config config, HeapBudget budget) {
         ReplicatorSettings settings = config.get(ReplicatorSettings.class);
-        int laneBound = (int) Math.min(settings.laneBound(), budget.heapBytes() / HEAP_BYTES_PER_LANE_WRITE);
-        return Settings.with(settings, "laneBound", laneBound);
+        int outboxBound = (int) Math.min(settings.outboxBound(), budget.heapBytes() / HEAP_BYTES_PER_OUTBOX_WRITE);
+        return Settings.with(settings, "outboxBound", outboxBound);
     }
 
     private PeerTransport transport(@Nullable ClusterSecret secret, TlsFiles tls) {

@@ -2,11 +2,11 @@ package io.rollcall.server.protocol.v1;
 
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
-import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.discovery.SourceState;

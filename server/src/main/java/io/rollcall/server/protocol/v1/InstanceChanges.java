@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.Command;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.protocol.Parameters;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;

@@ -2,11 +2,11 @@ package io.rollcall.server.protocol.v1;
 
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
-import io.rollcall.raft.GroupView.MemberView;
-import io.rollcall.raft.Member;
-import io.rollcall.raft.MembershipResult;
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.StoreStatus;
+import io.rollcall.raft.model.GroupView.MemberView;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.Problem;

@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.RequestOrigin;
-import io.rollcall.replication.RequestOutcome;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.BodyAccess;

@@ -3,8 +3,8 @@ package io.rollcall.server.registry.format;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
-import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.function.ToLongFunction;
 
 /**

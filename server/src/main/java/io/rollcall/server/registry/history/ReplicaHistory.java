@@ -1,16 +1,16 @@
 package io.rollcall.server.registry.history;
 
-import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.InstanceEventListener;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
+import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.InstanceEventListener;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicationCounter;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +100,9 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (old != status) {
             return "changed from " + old + " to " + status;
         }
-        return DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404 ? "registered again" : "changed its data";
+        return DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404
+                ? "registered again"
+                : "changed its data";
     }
 
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before) {

@@ -4,7 +4,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.replica.Replica;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;

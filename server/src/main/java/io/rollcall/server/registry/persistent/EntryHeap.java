@@ -3,7 +3,7 @@ package io.rollcall.server.registry.persistent;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.raft.entry.HeapLimit;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.platform.memory.HeapBudget;
 import java.util.Optional;
 

@@ -11,11 +11,11 @@ import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.Admission;
-import io.rollcall.replication.ChangeListener;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.PersistentKeys;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.ChangeListener;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -89,7 +89,7 @@ public final class PersistentEntries {
     }
 
     /** Sets the limits for all later proposals. Committed entries are never refused. */
-    public void limitBy(Admission limits) {
+    public void limitBy(GrowthLimits limits) {
         growth.limitBy(limits);
     }
 

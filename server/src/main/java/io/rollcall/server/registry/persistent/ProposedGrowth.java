@@ -2,9 +2,9 @@ package io.rollcall.server.registry.persistent;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.Admission;
-import io.rollcall.replication.RegistryFullException;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 final class ProposedGrowth {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger instances = new AtomicInteger();
-    private volatile Admission admission = Admission.UNLIMITED;
+    private volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
 
-    void limitBy(Admission limits) {
+    void limitBy(GrowthLimits limits) {
         admission = limits;
     }
 
-    Admission admission() {
+    GrowthLimits admission() {
         return admission;
     }
 

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

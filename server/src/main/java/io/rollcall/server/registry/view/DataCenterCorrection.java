@@ -3,7 +3,7 @@ package io.rollcall.server.registry.view;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.EurekaNames;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Arrays;
 
 /**

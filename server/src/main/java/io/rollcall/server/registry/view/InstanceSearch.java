@@ -5,7 +5,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

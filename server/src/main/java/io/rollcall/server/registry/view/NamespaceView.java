@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Json;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.List;
 
 /** Writes short JSON documents about the whole registry, for tools. */

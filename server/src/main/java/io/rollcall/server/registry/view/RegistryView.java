@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
 import io.rollcall.replication.record.Footprint;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.ChangeListener;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.ChangeListener;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.namespace.Namespace;

@@ -1,9 +1,9 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.MissedChanges;
-import io.rollcall.replication.ReaderPosition;
-import io.rollcall.replication.ReplicaSnapshot;
+import io.rollcall.replication.replica.LockedReplica;
+import io.rollcall.replication.replica.MissedChanges;
+import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -60,7 +60,7 @@ final class CatchUp {
     }
 
     /** Runs under the replica's lock. */
-    void find(ReplicaSnapshot snapshot) {
+    void find(LockedReplica snapshot) {
         missed.replaceAll((position, unknown) -> snapshot.since(position, MAX_MISSED));
     }
 

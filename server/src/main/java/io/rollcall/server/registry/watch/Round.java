@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.ReaderPosition;
+import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.view.RegistryView;
 import java.util.Set;
 

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.RegistryView;
 import java.util.ArrayList;
 import java.util.Collection;

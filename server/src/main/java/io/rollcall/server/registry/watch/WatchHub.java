@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.measurement.LimitHits;
 import io.rollcall.server.platform.measurement.TimeHistogram;

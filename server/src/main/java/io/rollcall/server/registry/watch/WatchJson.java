@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.format.JsonBytes;
 import java.util.List;
 import java.util.function.Function;

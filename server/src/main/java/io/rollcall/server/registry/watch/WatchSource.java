@@ -1,9 +1,9 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.ReaderPosition;
-import io.rollcall.replication.Replica;
 import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.ReaderPosition;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.LinkedHashSet;

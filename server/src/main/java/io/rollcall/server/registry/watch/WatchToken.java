@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.replication.ReaderPosition;
+import io.rollcall.replication.replica.ReaderPosition;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
-import io.rollcall.raft.MembershipResult;
+import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.CommandRun;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.rollcall.server.cli.instances;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.node.RunningNode;

@@ -15,7 +15,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.RunningNode;
 import java.time.InstantSource;

@@ -3,7 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.replication.ReplicaSettings;
+import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.registry.health.spec.CheckRules;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.ReplicationCounter;
-import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.Features;
@@ -235,8 +235,8 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
         NodeId other = new NodeId("other", 1);
         NodeId namesake = new NodeId(replica.self().name(), replica.self().incarnation() + 1);
         for (long beat = 1; beat <= 5; beat++) {
-            LaneItem.Summary.Progress alive = new LaneItem.Summary.Progress(namesake, 0, beat);
-            LaneItem summary = new LaneItem.Summary(List.of(alive), new TreeMap<>(), List.of());
+            OutboxItem.Summary.Progress alive = new OutboxItem.Summary.Progress(namesake, 0, beat);
+            OutboxItem summary = new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of());
             replica.protocol().receive(other, new PeerRequest.Batch(List.of(summary)));
             pass(Duration.ofSeconds(1));
         }

@@ -4,8 +4,8 @@ import static io.rollcall.server.protocol.peers.Sender.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.wire.DigestKey;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;

@@ -6,8 +6,8 @@ import static io.rollcall.server.protocol.peers.OddCluster.DIRTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;

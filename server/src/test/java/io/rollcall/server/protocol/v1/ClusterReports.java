@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.replication.KnownNode;
 import io.rollcall.replication.peer.Backlog;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
@@ -8,6 +7,7 @@ import io.rollcall.replication.peer.ClusterView.Peer;
 import io.rollcall.replication.peer.ClusterView.Traffic;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.TlsReport;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;

@@ -6,7 +6,7 @@ import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Version;
-import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.http.SteeredNode;
 import java.time.Duration;
@@ -22,23 +22,23 @@ public final class SilentPeer {
 
     /** Registers instances of the peer, and then advances the clock by {@code time}. */
     public static void fallSilent(SteeredNode node, Duration time, String... ids) {
-        List<LaneItem.Write> writes = new ArrayList<>();
+        List<OutboxItem.Write> writes = new ArrayList<>();
         for (String id : ids) {
             Instance instance = SteeredNode.instance("AWAY", id);
             EncodedInstance stated = EncodedInstance.of(instance);
             Version version = new Version(
                     instance.lastDirtyTimestamp(), ID.incarnation(), false, 0, false, stated.contentHash(), ID);
             Dot dot = new Dot(ID, writes.size() + 1L);
-            writes.add(new LaneItem.Write.Whole(new InstanceRecord(instance.key(), version, stated, null, dot)));
+            writes.add(new OutboxItem.Write.Whole(new InstanceRecord(instance.key(), version, stated, null, dot)));
         }
-        LaneItem.Summary.Progress alive = new LaneItem.Summary.Progress(ID, ids.length, 1);
+        OutboxItem.Summary.Progress alive = new OutboxItem.Summary.Progress(ID, ids.length, 1);
         node.replica
                 .protocol()
                 .receive(
                         ID,
                         new PeerRequest.Batch(List.of(
-                                new LaneItem.Push(0, ids.length, writes),
-                                new LaneItem.Summary(List.of(alive), new TreeMap<>(), List.of()))));
+                                new OutboxItem.Push(0, ids.length, writes),
+                                new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of()))));
         node.pass(Duration.ofSeconds(2));
         node.replica.protocol().silenced(ID);
         node.pass(time);

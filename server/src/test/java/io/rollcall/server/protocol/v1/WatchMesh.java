@@ -1,14 +1,14 @@
 package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.replication.BatchResult;
-import io.rollcall.replication.DistroProtocol;
-import io.rollcall.replication.OwnWrite;
-import io.rollcall.replication.Replica;
+import io.rollcall.replication.distro.DistroProtocol;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.cluster.BatchResult;
+import io.rollcall.replication.replica.state.OwnWrite;
 import io.rollcall.replication.wire.Cursor;
-import io.rollcall.replication.wire.LaneItem;
+import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.VirtualTime;
@@ -126,7 +126,7 @@ final class WatchMesh implements AutoCloseable {
             Replica sender = nodes.get(from).replica;
             sender.protocol().countBeat();
             exchange();
-            LaneItem summary = sender.protocol().summary();
+            OutboxItem summary = sender.protocol().summary();
             for (int to = 0; to < nodes.size(); to++) {
                 if (linked(from, to)) {
                     receive(to, sender, List.of(summary));
@@ -135,7 +135,7 @@ final class WatchMesh implements AutoCloseable {
         }
     }
 
-    private void receive(int to, Replica sender, List<LaneItem> items) {
+    private void receive(int to, Replica sender, List<OutboxItem> items) {
         Replica receiver = nodes.get(to).replica;
         BatchResult received = receiver.protocol().receive(sender.self(), new PeerRequest.Batch(items));
         if (received.gap() || !received.lacking().reached().isEmpty()) {
@@ -149,13 +149,13 @@ final class WatchMesh implements AutoCloseable {
         while (more) {
             more = false;
             for (int from = 0; from < nodes.size(); from++) {
-                List<LaneItem.Write> writes = new ArrayList<>();
+                List<OutboxItem.Write> writes = new ArrayList<>();
                 long first = 0;
                 long last = 0;
                 for (OwnWrite next = written.get(from).poll();
                         next != null;
                         next = written.get(from).poll()) {
-                    writes.add(new LaneItem.Write.Whole(next.record()));
+                    writes.add(new OutboxItem.Write.Whole(next.record()));
                     first = first == 0 ? next.record().dot().seq() : first;
                     last = next.record().dot().seq();
                 }
@@ -165,7 +165,7 @@ final class WatchMesh implements AutoCloseable {
                 more = true;
                 for (int to = 0; to < nodes.size(); to++) {
                     if (linked(from, to)) {
-                        receive(to, nodes.get(from).replica, List.of(new LaneItem.Push(first - 1, last, writes)));
+                        receive(to, nodes.get(from).replica, List.of(new OutboxItem.Push(first - 1, last, writes)));
                     }
                 }
             }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

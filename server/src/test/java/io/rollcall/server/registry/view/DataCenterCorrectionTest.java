@@ -13,7 +13,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

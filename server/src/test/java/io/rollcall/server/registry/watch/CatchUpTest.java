@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rollcall.replication.ReaderPosition;
+import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.net.InetAddress;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.RequestOrigin;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.ArrayList;

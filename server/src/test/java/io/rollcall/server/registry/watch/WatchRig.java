@@ -1,9 +1,9 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.replication.LiveInstance;
-import io.rollcall.replication.Replica;
-import io.rollcall.replication.RequestOrigin;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.testkit.Instances;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.Drained;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.process.ClusterNetwork;
 import io.rollcall.server.process.ProxyNetwork;

@@ -1,6 +1,6 @@
 package io.rollcall.server.platform.http.route;
 
-import io.rollcall.replication.peer.PeerReplicator;
+import io.rollcall.replication.PeerReplicator;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 
 /** The headers by which a Eureka server marks a replicated request, which the receiver must not replicate again. */

@@ -2,11 +2,11 @@ package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.replication.ReplicatorSettings;
+import io.rollcall.replication.eureka.EurekaPeerSettings;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.eureka.EurekaPeers;
-import io.rollcall.replication.eureka.EurekaSettings;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.peer.ReplicatorSettings;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.CredentialsFile;
@@ -103,7 +103,7 @@ public final class EurekaReplication implements Feature.Part {
                         ownAddress(bind))),
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
-                EurekaSettings.DEFAULT.with(config.get(Keys.EUREKA_PEERS_DELAY), config.get(Keys.LIMIT_INSTANCES)));
+                EurekaPeerSettings.DEFAULT.with(config.get(Keys.EUREKA_PEERS_DELAY), config.get(Keys.LIMIT_INSTANCES)));
         this.discovery =
                 new Discovery(config.get(Keys.EUREKA_PEERS), AddressForm.EUREKA, new JdkDns(), lookups, this::named);
         this.hosts = new PeerHosts(bind);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.replication.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.v1.InstanceReport;

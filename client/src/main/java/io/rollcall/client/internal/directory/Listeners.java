@@ -1,0 +1,74 @@
+package io.rollcall.client.internal.directory;
+
+import io.rollcall.client.Directory;
+import io.rollcall.client.Subscription;
+import io.rollcall.client.internal.ClientEvent;
+import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.model.Instance;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The listeners by application. Each one has at most one pending call, which reads the newest directory when it runs, so
+ * nothing piles up however fast the registry changes. Thread-safe.
+ */
+public final class Listeners {
+    private static final Logger log = LoggerFactory.getLogger(Listeners.class);
+
+    private final Executor executor;
+    private final Supplier<Directory> newest;
+    private final EventCounter events;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+
+    public Listeners(Executor executor, Supplier<Directory> newest, EventCounter events) {
+        this.executor = executor;
+        this.newest = newest;
+        this.events = events;
+    }
+
+    /** Each listener has its own {@code waiting}, so two registrations of the same consumer are never equal. */
+    private record Listener(String app, Consumer<List<Instance>> consumer, AtomicBoolean waiting) {}
+
+    public Subscription add(String app, Consumer<List<Instance>> consumer) {
+        Listener listener = new Listener(app, consumer, new AtomicBoolean());
+        listeners.add(listener);
+        call(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    public void changed(Directory before, Directory after) {
+        for (Listener listener : listeners) {
+            List<Instance> was = before.application(listener.app);
+            List<Instance> is = after.application(listener.app);
+            if (was != is && !was.equals(is)) {
+                call(listener);
+            }
+        }
+    }
+
+    private void call(Listener listener) {
+        if (listener.waiting.compareAndSet(false, true)) {
+            executor.execute(() -> run(listener));
+        }
+    }
+
+    private void run(Listener listener) {
+        // Reset before the read: a change after this point schedules another call.
+        listener.waiting.set(false);
+        if (!listeners.contains(listener)) {
+            return;
+        }
+        try {
+            listener.consumer.accept(newest.get().application(listener.app));
+        } catch (RuntimeException failure) {
+            events.count(ClientEvent.FAILED_LISTENER);
+            log.error("a listener for {} failed", listener.app, failure);
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package io.rollcall.client.internal.http;
+
+import io.rollcall.client.ClientSettings;
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.WatchSignal;
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.tls.TlsFailure;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.LimitedBody;
+import io.rollcall.client.wire.LimitedInputStream;
+import io.rollcall.client.wire.MalformedDocumentException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Eureka protocol over HTTP/1.1. Redirects are not followed: an answer with status 3xx counts as refused. An answer
+ * counts only if it arrives completely, in time and within its size limit.
+ *
+ * @param http must not follow redirects
+ * @param executor decodes answers, which takes long for large ones
+ * @param loop runs the timeouts
+ * @param maxBodyBytes largest accepted list of instances, compressed or not
+ */
+public record HttpTransport(
+        HttpClient http, Executor executor, Loop loop, ClientSettings.Calls calls, long maxBodyBytes)
+        implements RegistryTransport {
+    /** Largest accepted answer to a write. */
+    private static final long MAX_SMALL_BODY = 1 << 20;
+
+    @Override
+    public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
+        Duration timeout = timeout(request);
+        long limit = isFetch(request) ? maxBodyBytes : MAX_SMALL_BODY;
+        CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
+        CompletableFuture<Void> unusedCall = answer.thenAccept(whenAnswered);
+        try {
+            CompletableFuture<HttpResponse<byte[]>> exchange = http.sendAsync(
+                    httpRequest(server, request).timeout(timeout).build(),
+                    head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
+            // The timeout of the HTTP client covers only the head of the answer. This one also covers the body.
+            Loop.Timer timer = loop.after(timeout, () -> {
+                answer.complete(
+                        new RegistryReply.Unreachable("no complete answer within " + timeout.toMillis() + " ms"));
+                exchange.cancel(true);
+            });
+            var unusedReply = exchange.handleAsync(
+                    (response, failure) -> {
+                        RegistryReply reply = response != null
+                                ? reply(request, response)
+                                : new RegistryReply.Unreachable(reasonOf(failure));
+                        timer.cancel();
+                        return answer.complete(reply);
+                    },
+                    executor);
+        } catch (IllegalArgumentException | RejectedExecutionException | SecurityException unsendable) {
+            answer.complete(new RegistryReply.Unreachable(reasonOf(unsendable)));
+        }
+    }
+
+    private Duration timeout(RegistryRequest request) {
+        if (request instanceof RegistryRequest.Drain drain) {
+            return drain.limit().plus(calls.requestTimeout());
+        }
+        return isFetch(request) ? calls.fetchTimeout() : calls.requestTimeout();
+    }
+
+    @Override
+    public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
+        HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, signals);
+        String url = root(server) + "api/v1/watch" + (since == null ? "" : "?since=" + encode(since));
+        try {
+            // No request timeout: some JDK versions would apply it to the body, which never ends.
+            CompletableFuture<HttpResponse<Void>> exchange =
+                    http.sendAsync(request(server, url, "text/event-stream").build(), watch);
+            watch.started(exchange, calls.requestTimeout());
+            var unused = exchange.whenComplete((head, failure) -> {
+                if (failure != null) {
+                    watch.onError(failure);
+                }
+            });
+        } catch (IllegalArgumentException | RejectedExecutionException | SecurityException unsendable) {
+            watch.onError(unsendable);
+        }
+        return watch;
+    }
+
+    private static boolean isFetch(RegistryRequest request) {
+        return request instanceof RegistryRequest.FetchAll || request instanceof RegistryRequest.FetchDelta;
+    }
+
+    static String reasonOf(@Nullable Throwable failure) {
+        if (failure == null) {
+            return "no answer";
+        }
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof SSLException) {
+            return TlsFailure.explain(cause);
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.toString();
+    }
+
+    private static HttpRequest.Builder httpRequest(ServerAddress server, RegistryRequest request) {
+        if (request instanceof RegistryRequest.Register register) {
+            Instance instance = register.instance();
+            return eureka(server, "apps/" + encode(instance.app()))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)));
+        }
+        if (request instanceof RegistryRequest.Renew renew) {
+            String version = "?status=" + renew.status() + "&lastDirtyTimestamp=" + renew.lastDirtyTimestamp();
+            return eureka(server, "apps/" + path(renew.key()) + version).PUT(HttpRequest.BodyPublishers.noBody());
+        }
+        if (request instanceof RegistryRequest.Cancel cancel) {
+            return eureka(server, "apps/" + path(cancel.key())).DELETE();
+        }
+        if (request instanceof RegistryRequest.Drain drain) {
+            String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
+                    + drain.limit().toMillis() + "ms";
+            return request(server, url, "application/json").POST(HttpRequest.BodyPublishers.noBody());
+        }
+        if (request instanceof RegistryRequest.Undrain undrain) {
+            return status(server, undrain.key(), InstanceStatus.UP).DELETE();
+        }
+        if (request instanceof RegistryRequest.SetOverride set) {
+            return status(server, set.key(), set.status()).PUT(HttpRequest.BodyPublishers.noBody());
+        }
+        if (request instanceof RegistryRequest.RemoveOverride remove) {
+            return status(server, remove.key(), remove.own()).DELETE();
+        }
+        return eureka(server, request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps")
+                .header("Accept-Encoding", "gzip");
+    }
+
+    private static HttpRequest.Builder status(ServerAddress server, InstanceKey key, InstanceStatus value) {
+        return eureka(server, "apps/" + path(key) + "/status?value=" + value);
+    }
+
+    private static HttpRequest.Builder eureka(ServerAddress server, String path) {
+        return request(server, server.base() + path, "application/json");
+    }
+
+    private static HttpRequest.Builder request(ServerAddress server, String url, String accept) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Accept", accept);
+        return server.authorization() == null ? request : request.header("Authorization", server.authorization());
+    }
+
+    private static String path(InstanceKey key) {
+        return encode(key.app()) + "/" + encode(key.id());
+    }
+
+    /** Encodes a path segment. Colons are kept, because most instance ids and log lines contain them. */
+    private static String encode(String segment) {
+        return URLEncoder.encode(segment, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%3A", ":");
+    }
+
+    private RegistryReply reply(RegistryRequest request, HttpResponse<byte[]> response) {
+        int status = response.statusCode();
+        // A registry answers a registration with 204 only. Any other success comes from a proxy or another server.
+        int expected = request instanceof RegistryRequest.Register ? 204 : 200;
+        boolean newer = status == 409 && request instanceof RegistryRequest.Renew;
+        if (status == 404) {
+            return new RegistryReply.Unknown();
+        }
+        if (status != expected && !newer && !(status == 204 && request instanceof RegistryRequest.Cancel)) {
+            return new RegistryReply.Refused(status);
+        }
+        try {
+            if (newer) {
+                Instance known = EurekaJson.readInstance(response.body()).instance();
+                return new RegistryReply.Newer(known.lastDirtyTimestamp());
+            }
+            if (request instanceof RegistryRequest.Drain) {
+                return new RegistryReply.Told(RollcallJson.readDrained(response.body()));
+            }
+            if (isFetch(request)) {
+                return new RegistryReply.Listed(EurekaJson.readApplications(unpacked(response)));
+            }
+        } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
+            return newer ? new RegistryReply.Refused(409) : new RegistryReply.Unreadable(messageOf(broken));
+        }
+        return header(response, "Content-Type").startsWith("text/html")
+                ? new RegistryReply.Unreadable("the answer to a write is a web page")
+                : new RegistryReply.Accepted();
+    }
+
+    static String messageOf(Exception broken) {
+        return broken.getMessage() == null ? broken.toString() : broken.getMessage();
+    }
+
+    private static String header(HttpResponse<?> response, String name) {
+        return response.headers().firstValue(name).orElse("").toLowerCase(Locale.ROOT);
+    }
+
+    private InputStream unpacked(HttpResponse<byte[]> response) throws IOException {
+        InputStream body = new ByteArrayInputStream(response.body());
+        if (response.body().length == 0) {
+            throw new IOException("the answer has no body");
+        }
+        String encoding = header(response, "Content-Encoding");
+        return switch (encoding) {
+            case "", "identity" -> body;
+            case "gzip", "x-gzip" -> new LimitedInputStream(new GZIPInputStream(body, 8_192), maxBodyBytes);
+            default -> throw new IOException("unexpected content encoding '" + encoding + "'");
+        };
+    }
+
+    /** The root of Rollcall's own API: the base URL without the suffix for the Eureka protocol. */
+    public static URI root(ServerAddress server) {
+        // The look-behind keeps the host of http://eureka/.
+        return URI.create(server.base().toString().replaceFirst("(?<!:/)/(eureka/v2|eureka|v2)/$", "/"));
+    }
+}

@@ -1,0 +1,87 @@
+package io.rollcall.client.internal.servers;
+
+import io.rollcall.client.Backoff;
+import io.rollcall.client.ServerAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the server to watch in the order of {@link ServerList}. It avoids a server without a watch endpoint for long,
+ * and one whose watches fail for a growing time. Confined to the loop.
+ */
+public final class WatchServers {
+    /** How often a server without a watch endpoint is tried again. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofMinutes(5);
+
+    /** Earliest repetition of that if the server may have been replaced. */
+    private static final Duration MIN_RECHECK_INTERVAL = Duration.ofSeconds(30);
+
+    private final ServerList servers;
+    private final Backoff retry;
+    private final RandomGenerator random;
+    private final Map<ServerAddress, Block> blocks = new HashMap<>();
+
+    /** @param failures consecutive failures; 0 if the server has no watch endpoint */
+    private record Block(int failures, long sinceNanos, long untilNanos) {}
+
+    public WatchServers(ServerList servers, Backoff retry, RandomGenerator random) {
+        this.servers = servers;
+        this.retry = retry;
+        this.random = random;
+    }
+
+    public @Nullable ServerAddress best(long nowNanos) {
+        for (ServerAddress server : servers.inOrder(nowNanos)) {
+            Block block = blocks.get(server);
+            if (block == null || block.untilNanos - nowNanos <= 0) {
+                return server;
+            }
+        }
+        return null;
+    }
+
+    /** Time until the next server may be tried, if none may be tried now. */
+    public Duration untilNext(long nowNanos) {
+        long soonest = blocks.values().stream()
+                .mapToLong(block -> block.untilNanos - nowNanos)
+                .min()
+                .orElse(0);
+        return Duration.ofNanos(Math.max(0, soonest));
+    }
+
+    public void unsupported(ServerAddress server, long nowNanos) {
+        long interval = RECHECK_INTERVAL.toNanos();
+        long wait = interval - random.nextLong(interval / 10 + 1);
+        blocks.put(server, new Block(0, nowNanos, nowNanos + wait));
+    }
+
+    /** Returns the number of consecutive failures. The server may have requested a delay {@code atLeast}. */
+    public int failed(ServerAddress server, Duration atLeast, long nowNanos) {
+        Block before = blocks.get(server);
+        int failures = before == null ? 1 : before.failures + 1;
+        long requested = Math.min(atLeast.toNanos(), RECHECK_INTERVAL.toNanos());
+        long wait = Math.max(Delays.after(retry, failures, random).toNanos(), requested);
+        blocks.put(server, new Block(failures, nowNanos, nowNanos + wait));
+        return failures;
+    }
+
+    public void stable(ServerAddress server) {
+        blocks.remove(server);
+    }
+
+    public void clear() {
+        blocks.clear();
+    }
+
+    /** Records that a server may have been replaced. Returns whether it should be tried now. */
+    public boolean mayHaveChanged(ServerAddress server, long nowNanos) {
+        Block block = blocks.get(server);
+        return block != null
+                && block.failures == 0
+                && nowNanos - block.sinceNanos >= MIN_RECHECK_INTERVAL.toNanos()
+                && blocks.remove(server, block);
+    }
+}

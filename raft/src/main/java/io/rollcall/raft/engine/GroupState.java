@@ -1,0 +1,187 @@
+package io.rollcall.raft.engine;
+
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus.Role;
+import io.rollcall.raft.transport.MemberRpc;
+import io.rollcall.raft.transport.Peers;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of the group as this member knows it: members, leader, term, and the followers' progress. Any thread may
+ * call; no method blocks.
+ *
+ * <p>The addresses in the settings take precedence over those in the log, which may be outdated. So an operator can
+ * move all members: stop them, change the settings, start them.
+ */
+public final class GroupState {
+    private final RaftSettings settings;
+    private final RaftServer server;
+    private final RaftGroupId id;
+    private final AtomicReference<RaftServer.@Nullable Division> division = new AtomicReference<>();
+
+    GroupState(RaftSettings settings, RaftServer server, RaftGroupId id) {
+        this.settings = settings;
+        this.server = server;
+        this.id = id;
+    }
+
+    void open() throws IOException {
+        division.set(server.getDivision(id));
+    }
+
+    public boolean isOpen() {
+        return division.get() != null;
+    }
+
+    private Optional<RaftServer.Division> division() {
+        return Optional.ofNullable(division.get());
+    }
+
+    /** Whether the group's log is open or still to be opened. The engine closes it if it cannot write. */
+    boolean isAlive() {
+        return division().map(one -> one.getInfo().isAlive()).orElse(true);
+    }
+
+    /** The leader that accepts writes. Empty if no leader is known, or if this member leads but is not ready yet. */
+    public Optional<RaftPeerId> leader() {
+        return division().flatMap(one -> {
+            if (one.getInfo().isLeader()) {
+                return one.getInfo().isLeaderReady() ? Optional.of(server.getId()) : Optional.empty();
+            }
+            return Optional.ofNullable(one.getInfo().getLeaderId());
+        });
+    }
+
+    /** The leader, whether or not it accepts writes yet. */
+    public Optional<String> leaderId() {
+        return division().map(one -> one.getInfo().getLeaderId()).map(RaftPeerId::toString);
+    }
+
+    public Role role() {
+        return division()
+                .map(one -> Role.valueOf(one.getInfo().getCurrentRole().name()))
+                .orElse(Role.NONE);
+    }
+
+    public long term() {
+        return division().map(one -> one.getInfo().getCurrentTerm()).orElse(0L);
+    }
+
+    /** The last index that any member has committed, as far as this one has heard; -1 if it knows none. */
+    long committedIndex() {
+        return division().stream()
+                .flatMap(one -> one.getCommitInfos().stream())
+                .mapToLong(CommitInfoProto::getCommitIndex)
+                .max()
+                .orElse(-1);
+    }
+
+    /** The current members; empty if the engine has not opened the group's log. */
+    public List<RaftPeer> members() {
+        return division()
+                .map(one -> List.copyOf(one.getRaftConf().getCurrentPeers()))
+                .orElse(List.of());
+    }
+
+    /** The current members, with the addresses from the settings where these name the member. */
+    public List<RaftPeer> membersAsConfigured() {
+        List<RaftPeer> configured = Peers.of(settings);
+        return members().stream()
+                .map(peer -> Peers.find(configured, peer.getId().toString())
+                        .filter(Peers::hasAddress)
+                        .orElse(peer))
+                .toList();
+    }
+
+    /** Whether this member and those that it has connected to are a majority, which can elect a leader. */
+    public boolean reachesMajority() {
+        List<RaftPeer> members = members();
+        MemberRpc rpc = MemberRpc.of(server);
+        long reached = members.stream()
+                .map(RaftPeer::getId)
+                .filter(member -> member.equals(server.getId()) || rpc.isReached(member))
+                .count();
+        return reached > members.size() / 2;
+    }
+
+    long configurationIndex() throws IOException {
+        return server.getDivision(id).getRaftConf().getLogEntryIndex();
+    }
+
+    /** Time since this follower received the last message from its leader; zero while it works on one. */
+    public Duration leaderSilence() {
+        return division()
+                .map(one -> one.getInfo().getRoleInfoProto().getFollowerInfo())
+                .filter(follower -> follower.getOutstandingOp() == 0)
+                .map(follower -> Duration.ofMillis(follower.getLeaderInfo().getLastRpcElapsedTimeMs()))
+                .orElse(Duration.ZERO);
+    }
+
+    /**
+     * Members that do not answer. On the leader, these are the followers without an answer for {@code time}. If this
+     * member knows no leader, these are all other members.
+     */
+    public List<RaftPeerId> silentFor(Duration time) {
+        DivisionInfo info = division().map(RaftServer.Division::getInfo).orElse(null);
+        if (info != null && info.isLeader()) {
+            return followers(info).stream()
+                    .filter(follower -> follower.getLastRpcElapsedTimeMs() >= time.toMillis())
+                    .map(GroupState::id)
+                    .toList();
+        }
+        return info == null || info.getLeaderId() != null
+                ? List.of()
+                : Peers.without(members(), settings.self()).stream()
+                        .map(RaftPeer::getId)
+                        .toList();
+    }
+
+    private static List<ServerRpcProto> followers(DivisionInfo leading) {
+        return leading.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+    }
+
+    private static RaftPeerId id(ServerRpcProto follower) {
+        return RaftPeerId.valueOf(follower.getId().getId());
+    }
+
+    /** Followers that lack entries but need no snapshot first, with the index of their last entry. */
+    public Map<RaftPeerId, Long> lagging() {
+        Map<RaftPeerId, Long> lagging = new HashMap<>();
+        RaftServer.Division leading =
+                division().filter(one -> one.getInfo().isLeader()).orElse(null);
+        if (leading == null || !leading.getRaftLog().isOpened()) {
+            return lagging;
+        }
+        List<ServerRpcProto> followers = followers(leading.getInfo());
+        // The arrays have the order of the followers. During a membership change, one follower may be taken for
+        // another. The only effect is a needless new connection.
+        long[] matched = leading.getInfo().getFollowerMatchIndices();
+        long[] next = leading.getInfo().getFollowerNextIndices();
+        if (matched == null || next == null || matched.length != followers.size() || next.length != followers.size()) {
+            return lagging; // This member no longer leads, or the members have changed.
+        }
+        long last = leading.getRaftLog().getNextIndex() - 1;
+        long first = leading.getRaftLog().getStartIndex();
+        for (int i = 0; i < followers.size(); i++) {
+            // A follower that needs the first entry may need the snapshot before it.
+            if (matched[i] < last && next[i] > first) {
+                lagging.put(id(followers.get(i)), matched[i]);
+            }
+        }
+        return lagging;
+    }
+}

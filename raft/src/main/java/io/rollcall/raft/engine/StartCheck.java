@@ -1,0 +1,68 @@
+package io.rollcall.raft.engine;
+
+import io.rollcall.raft.disk.AppliedMark;
+import io.rollcall.raft.disk.DataDirectory;
+import io.rollcall.raft.disk.EngineFiles;
+import io.rollcall.raft.disk.ObstacleException;
+import io.rollcall.raft.log.DamagedStoreException;
+import io.rollcall.raft.log.LogCheck;
+import io.rollcall.raft.model.RaftSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks what the engine needs before it starts. The engine reports its errors badly; these messages say what an
+ * operator must do.
+ */
+public final class StartCheck {
+    private static final Logger log = LoggerFactory.getLogger(StartCheck.class);
+
+    private StartCheck() {}
+
+    public static void requireEnvironment(RaftSettings settings) throws ObstacleException {
+        DataDirectory.require(settings.dataDir());
+        DataDirectory.require(settings.engineDirectory());
+        ListeningPort.require(settings);
+    }
+
+    /** Checks this member's log, and repairs the traces of a crash. */
+    public static void requireLog(RaftSettings settings, OptionalLong lastVotedTerm, AppliedMark.Positions applied)
+            throws IOException {
+        Path directory = settings.groupDirectory();
+        // The settings may lack members that were added at run time.
+        boolean alone = settings.isAlone() && membersOnDisk(directory) <= 1;
+        // A lone member has written everything that it applied, and no other member relies on its votes.
+        long written = (alone ? applied.last() : applied.settled()).getIndex();
+        OptionalLong voted = alone && lastVotedTerm.isEmpty() ? OptionalLong.of(0) : lastVotedTerm;
+        new LogCheck(directory, EngineFiles.MAX_LOG_ENTRY_BYTES, settings.self(), voted, written)
+                .run()
+                .forEach(repair -> log.warn("the log of the persistent entries: {}", repair));
+    }
+
+    /**
+     * Number of members in the engine's configuration file; 0 if there is no such file. If the file is damaged, the
+     * engine would only log that, and continue as a member of no group.
+     */
+    private static int membersOnDisk(Path group) throws IOException {
+        Path configuration = EngineFiles.configuration(group);
+        if (!Files.exists(configuration)) {
+            return 0;
+        }
+        try (InputStream bytes = Files.newInputStream(configuration)) {
+            LogEntryProto entry = LogEntryProto.parseFrom(bytes);
+            if (!entry.hasConfigurationEntry()) {
+                throw new DamagedStoreException("the file " + configuration + " is damaged: it names no members");
+            }
+            return entry.getConfigurationEntry().getPeersCount();
+        } catch (InvalidProtocolBufferException unreadable) {
+            throw new DamagedStoreException("the file " + configuration + " is damaged: " + unreadable.getMessage());
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.rollcall.raft.model;
+
+import io.rollcall.raft.entry.HeapLimit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * External dependencies of the store.
+ *
+ * @param clock for the timestamps of entries; no decision depends on it
+ * @param random two runs of any members must not draw the same number, so the seed must not be fixed
+ * @param nodes returns the URL of a member's node, if known, for the commands that messages recommend
+ */
+public record RaftEnvironment(
+        InstantSource clock,
+        DiskSpace disk,
+        RandomGenerator random,
+        Function<String, Optional<String>> nodes,
+        HeapLimit heap) {
+    public RaftEnvironment(InstantSource clock, DiskSpace disk, RandomGenerator random) {
+        this(clock, disk, random, member -> Optional.empty(), HeapLimit.NONE);
+    }
+
+    /** An environment with the real disk. */
+    public static RaftEnvironment of(InstantSource clock, RandomGenerator random) {
+        return new RaftEnvironment(
+                clock, directory -> Files.getFileStore(directory).getUsableSpace(), random);
+    }
+
+    public RaftEnvironment withNodes(Function<String, Optional<String>> urls) {
+        return new RaftEnvironment(clock, disk, random, urls, heap);
+    }
+
+    public RaftEnvironment withHeap(HeapLimit limit) {
+        return new RaftEnvironment(clock, disk, random, nodes, limit);
+    }
+
+    @FunctionalInterface
+    public interface DiskSpace {
+        long usableBytes(Path directory) throws IOException;
+    }
+}

@@ -1,0 +1,40 @@
+package io.rollcall.raft.transport;
+
+/** The kinds of requests between members. The numbers are part of the protocol. */
+public enum MemberCall {
+    APPEND(0),
+    VOTE(1),
+    START_ELECTION(2),
+    INSTALL_SNAPSHOT(3),
+    READ_INDEX(4),
+    WRITE(5),
+    GROUP_LIST(6),
+    GROUP_INFO(7),
+    SET_CONFIGURATION(8),
+    TRANSFER_LEADERSHIP(9),
+    /** Asks a follower whether its connection from the leader has ended too. */
+    LEADER_LOST(10),
+    /** Asks for the summary of the member's entries. */
+    FINGERPRINT(11);
+
+    private static final MemberCall[] ALL = values();
+
+    private final int kind;
+
+    MemberCall(int kind) {
+        this.kind = kind;
+    }
+
+    public int kind() {
+        return kind;
+    }
+
+    static MemberCall of(int kind) {
+        for (MemberCall call : ALL) {
+            if (call.kind == kind) {
+                return call;
+            }
+        }
+        throw new IllegalArgumentException("a request of the unknown kind " + kind);
+    }
+}

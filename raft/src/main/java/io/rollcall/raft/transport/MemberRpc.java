@@ -1,0 +1,320 @@
+package io.rollcall.raft.transport;
+
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.MemberAnswers.Decoder;
+import io.rollcall.raft.transport.link.LinkPort;
+import io.rollcall.raft.transport.link.LinkThreads;
+import io.rollcall.raft.transport.link.MemberLink;
+import io.rollcall.raft.transport.link.OlderMemberException;
+import io.rollcall.raft.transport.link.Wire;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the engine's messages over one connection from each member to each other one. The engine's own transport,
+ * gRPC, takes about a third of the processor time of a write, and most of the classes that an engine loads. Members of
+ * older releases know only that one, so {@link GrpcMembers} serves them. Any thread may call.
+ */
+public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
+    private final RpcType type;
+    private final RaftServer server;
+    private final RaftSettings settings;
+    private final Wire wire;
+    private final RequestGuard guard;
+    final GrpcMembers older;
+    private final Map<RaftPeerId, MemberLink> links = new ConcurrentHashMap<>();
+    /** The senders of the log to the followers; empty unless this member leads. */
+    private final Map<RaftPeerId, EntryAppender> appenders = new ConcurrentHashMap<>();
+
+    private final ExecutorService writers = LinkThreads.pool("raft-writer");
+    private final DurableAnswers durable;
+    private final MemberRequests requests;
+    private volatile @Nullable LinkPort port;
+
+    MemberRpc(RaftServer server, TransportFactory factory) {
+        this.type = factory.getRpcType();
+        this.server = server;
+        this.settings = factory.settings();
+        this.wire = factory.wire();
+        this.guard = factory.guard();
+        this.durable = new DurableAnswers(server, settings.groupDirectory());
+        this.older = new GrpcMembers(durable.asServer(), factory.tls());
+        this.requests = new MemberRequests(server, this, durable, factory.disconnected(), guard);
+    }
+
+    public static MemberRpc of(RaftServer server) {
+        return (MemberRpc) server.getServerRpc();
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return type;
+    }
+
+    @Override
+    public void start() throws IOException {
+        int number = settings.selfMember().map(Member::port).orElse(0);
+        port = LinkPort.open(new InetSocketAddress(settings.listeningHost(), number), wire, requests, older::address);
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        LinkPort open = port;
+        return new InetSocketAddress(open == null ? 0 : open.number());
+    }
+
+    /** The address in the settings takes precedence. A member that they do not name is called at its newest address. */
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        List<RaftPeer> configured = Peers.of(settings);
+        List<RaftPeer> others = peers.stream()
+                .filter(peer -> !peer.getId().equals(server.getId()))
+                .map(peer -> Peers.find(configured, peer.getId().toString()).orElse(peer))
+                .filter(Peers::hasAddress)
+                .toList();
+        older.add(others);
+        for (RaftPeer peer : others) {
+            Member member = Peers.member(peer);
+            links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
+        }
+    }
+
+    private MemberLink link(Member member) {
+        return new MemberLink(
+                settings.self(),
+                member.id(),
+                member.host(),
+                member.port(),
+                wire,
+                writers,
+                requests::notice,
+                guard::fingerprint);
+    }
+
+    public MemberLink link(RaftPeerId to) throws IOException {
+        MemberLink link = links.get(to);
+        if (link == null) {
+            throw new IOException("no address is known for the member " + to);
+        }
+        return link;
+    }
+
+    void leads(RaftPeerId follower, EntryAppender appender) {
+        appenders.put(follower, appender);
+    }
+
+    void leadsNoMore(RaftPeerId follower, EntryAppender appender) {
+        appenders.remove(follower, appender);
+    }
+
+    Optional<EntryAppender> appender(RaftPeerId follower) {
+        return Optional.ofNullable(appenders.get(follower));
+    }
+
+    /** Whether the member's process has ended. Blocks for a moment. */
+    public boolean isGone(RaftPeerId member) {
+        MemberLink link = links.get(member);
+        return link != null && link.isGone();
+    }
+
+    /** Whether the member has a connection to this one. */
+    boolean isCalledBy(String member) {
+        LinkPort open = port;
+        return open != null && open.isCalledBy(member);
+    }
+
+    /** Asks another follower whether it has no connection from the leader. It fails for a member of an older release. */
+    public CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
+        MemberLink link = links.get(follower);
+        return link == null
+                ? CompletableFuture.completedFuture(false)
+                : MemberAnswers.call(
+                        link, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), bytes -> RaftRpcReplyProto.parseFrom(
+                                        bytes)
+                                .getSuccess());
+    }
+
+    /** Whether there is a connection to the member, or it has answered in the way of an older release. */
+    public boolean isReached(RaftPeerId member) {
+        MemberLink link = links.get(member);
+        return link != null && (link.isOpen() || link.isOlder());
+    }
+
+    public boolean hasFollowers() {
+        return !appenders.isEmpty();
+    }
+
+    /** Tells the followers what is committed, unless they know. */
+    public void tellCommitted() {
+        appenders.values().forEach(EntryAppender::tellCommitted);
+    }
+
+    public CompletableFuture<RaftClientReply> write(RaftPeerId to, RaftClientRequest request) throws IOException {
+        MemberLink link = link(to);
+        if (link.isOlder()) {
+            return older.client().sendRequestAsyncUnordered(request);
+        }
+        return MemberAnswers.call(
+                link,
+                MemberCall.WRITE,
+                ClientProtoUtils.toRaftClientRequestProto(request),
+                bytes -> ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes)));
+    }
+
+    /** Sends a pre-vote. It fails for a member of an older release, whose engine then finds a silent leader itself. */
+    public CompletableFuture<RequestVoteReplyProto> preVote(RaftPeerId to, RequestVoteRequestProto request)
+            throws IOException {
+        return MemberAnswers.call(link(to), MemberCall.VOTE, request, RequestVoteReplyProto::parseFrom);
+    }
+
+    /** A request to a member of an older release. */
+    @FunctionalInterface
+    private interface OlderCall<T> {
+        T send() throws IOException;
+    }
+
+    /** Waits for the answer. */
+    private <T> T ask(
+            RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer, Duration within, OlderCall<T> older)
+            throws IOException {
+        MemberLink link = link(to);
+        if (link.isOlder()) {
+            return older.send();
+        }
+        try {
+            CompletableFuture<T> reply = MemberAnswers.call(link, call, request, answer);
+            // A new member may need any time to catch up. The leader gives it up if it makes no progress.
+            return call == MemberCall.SET_CONFIGURATION
+                    ? MemberAnswers.awaitWhileAlive(link, reply, within)
+                    : MemberAnswers.await(reply, within);
+        } catch (OlderMemberException found) {
+            return older.send();
+        }
+    }
+
+    /** Asks another member about its group, or to change it, and waits for the answer. */
+    @SuppressWarnings("unchecked")
+    public // the engine answers each type of request with its type of reply
+    <T extends RaftClientReply> T ask(
+            RaftClientRequest request, MemberCall call, MessageLite encoded, Decoder<T> answer, Duration within)
+            throws IOException {
+        T reply = ask(request.getServerId(), call, encoded, answer, within, () ->
+                (T) older.client().sendRequest(request));
+        if (!reply.isSuccess() && reply.getException() == null) {
+            throw new IOException("the member " + request.getServerId() + " refuses without a reason");
+        }
+        return reply;
+    }
+
+    private <T> T askServer(
+            RaftRpcRequestProto to, MemberCall call, MessageLite request, Decoder<T> answer, OlderCall<T> older)
+            throws IOException {
+        return ask(RaftPeerId.valueOf(to.getReplyId()), call, request, answer, Duration.ofSeconds(3), older);
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        durable.forceVote(request);
+        return askServer(
+                request.getServerRequest(),
+                MemberCall.VOTE,
+                request,
+                RequestVoteReplyProto::parseFrom,
+                () -> older.server().requestVote(request));
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return askServer(
+                request.getServerRequest(),
+                MemberCall.START_ELECTION,
+                request,
+                StartLeaderElectionReplyProto::parseFrom,
+                () -> older.server().startLeaderElection(request));
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+        throw new UnsupportedOperationException("an EntryAppender sends the snapshots");
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+        throw new UnsupportedOperationException("an EntryAppender sends the entries");
+    }
+
+    @Override
+    public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto request) {
+        throw new UnsupportedOperationException("an EntryAppender sends the entries");
+    }
+
+    @Override
+    public RaftServerAsynchronousProtocol async() {
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<ReadIndexReplyProto> readIndexAsync(ReadIndexRequestProto request) throws IOException {
+        MemberLink link = link(RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
+        return link.isOlder()
+                ? older.server().async().readIndexAsync(request)
+                : MemberAnswers.call(link, MemberCall.READ_INDEX, request, ReadIndexReplyProto::parseFrom);
+    }
+
+    /** Ends the connection to a member, which may be dead. Blocks for seconds if that member is of an older release. */
+    @Override
+    public void handleException(RaftPeerId member, Exception why, boolean reconnect) {
+        MemberLink link = links.get(member);
+        if (reconnect && link != null) {
+            link.reconnect();
+            if (link.isOlder()) {
+                older.reconnect(member, why);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        LinkPort open = port;
+        if (open != null) {
+            open.close();
+        }
+        links.values().forEach(MemberLink::close);
+        writers.shutdown();
+        older.close();
+    }
+}

@@ -1,0 +1,108 @@
+package io.rollcall.raft.transport.link;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The open connections of a port. Strangers can delay no member: of the connections without a greeting, the oldest one
+ * makes room. Guarded by itself.
+ */
+final class Callers implements Closeable {
+    /** Connections that have not greeted yet. */
+    static final int MAX_NEW = 50;
+
+    /** Far more than a group has members. */
+    static final int MAX_MEMBERS = 50;
+
+    /** Threads for one member. That of a replaced connection stays while it waits for a hanging disk. */
+    static final int MAX_THREADS = 16;
+
+    /** A member of an older release opens several. */
+    static final int MAX_OLDER = 200;
+
+    /** In the order of their arrival. */
+    private final Set<Socket> fresh = new LinkedHashSet<>();
+
+    private final Map<String, Socket> members = new HashMap<>();
+    /** The member that each thread serves, by the thread's connection. */
+    private final Map<Socket, String> threads = new HashMap<>();
+
+    private final Set<Socket> older = new HashSet<>();
+    private boolean closed;
+
+    synchronized void add(Socket caller) {
+        fresh.add(caller);
+        if (closed) {
+            close(caller);
+        } else if (fresh.size() > MAX_NEW) {
+            Iterator<Socket> oldest = fresh.iterator();
+            close(oldest.next());
+            oldest.remove();
+        }
+    }
+
+    /** A member has one connection. Its new one replaces the last one, which may be dead without an error. */
+    synchronized void greeted(Socket caller, String id) throws IOException {
+        boolean hasThread = Collections.frequency(threads.values(), id) < MAX_THREADS;
+        require(caller, hasThread && (members.containsKey(id) || members.size() < MAX_MEMBERS));
+        threads.put(caller, id);
+        Socket last = members.put(id, caller);
+        if (last != null) {
+            close(last);
+        }
+    }
+
+    synchronized void isOlder(Socket caller) throws IOException {
+        require(caller, older.size() < MAX_OLDER);
+        older.add(caller);
+    }
+
+    private void require(Socket caller, boolean hasRoom) throws IOException {
+        if (!fresh.remove(caller) || closed) {
+            throw new IOException("the connection was closed during its greeting");
+        }
+        if (!hasRoom) {
+            throw new IOException("there are too many connections from other members");
+        }
+    }
+
+    synchronized boolean has(String id) {
+        return members.containsKey(id);
+    }
+
+    /** The member's connection has ended. Its thread still runs. */
+    synchronized void ended(Socket caller) {
+        members.values().remove(caller);
+    }
+
+    synchronized void remove(Socket caller) {
+        threads.remove(caller);
+        fresh.remove(caller);
+        older.remove(caller);
+        members.values().remove(caller);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        fresh.forEach(Callers::close);
+        members.values().forEach(Callers::close);
+        older.forEach(Callers::close);
+    }
+
+    private static void close(Socket caller) {
+        try {
+            caller.close();
+        } catch (IOException alreadyBroken) {
+            // Nothing is left to be closed.
+        }
+    }
+}

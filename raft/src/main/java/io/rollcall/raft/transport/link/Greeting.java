@@ -1,0 +1,138 @@
+package io.rollcall.raft.transport.link;
+
+import io.rollcall.raft.transport.link.Reception.Refusal;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The first bytes of a connection. The caller sends {@link #MAGIC}, the newest version of the protocol that it speaks,
+ * and its member id. The called member answers with the magic and the version that both speak.
+ *
+ * <p>From version 2 on, the caller then names the member that it wants, and adds its card. The called member answers
+ * with a byte that says whether it refuses; if so, its id, the reason and its own card follow. Each of these parts has a
+ * length of two bytes.
+ */
+final class Greeting {
+    static final byte[] MAGIC = "RCRAFT".getBytes(StandardCharsets.US_ASCII);
+
+    /** The messages after the greeting are the same in versions 1 and 2: see {@link LinkConnection}. */
+    private static final short VERSION = 2;
+
+    static final int LENGTH = MAGIC.length + Short.BYTES;
+    private static final int MAX_ID = 255;
+
+    private Greeting() {}
+
+    /**
+     * Sends the greeting and waits for the answer.
+     *
+     * @throws OlderMemberException if the answer is in another protocol
+     * @throws RefusedGreetingException if the member refuses
+     */
+    static void call(InputStream in, OutputStream out, String self, String wanted, byte[] card) throws IOException {
+        byte[] id = bytes(self);
+        byte[] answer;
+        try {
+            out.write(ByteBuffer.allocate(LENGTH + 1 + id.length)
+                    .put(MAGIC)
+                    .putShort(VERSION)
+                    .put((byte) id.length)
+                    .put(id)
+                    .array());
+            answer = in.readNBytes(LENGTH);
+        } catch (SocketException reset) {
+            throw new IOException(closed(), reset);
+        }
+        if (answer.length == 0) {
+            throw new EOFException(closed());
+        }
+        if (!isGreeting(answer)) {
+            throw new OlderMemberException();
+        }
+        if (version(answer) >= 2) {
+            out.write(parts(new byte[0], bytes(wanted), card));
+            DataInputStream from = new DataInputStream(in);
+            if (from.readBoolean()) {
+                throw new RefusedGreetingException(new Refusal(text(from), text(from), part(from)));
+            }
+        }
+    }
+
+    private static String closed() {
+        return "it closed the connection: does only one of both members use TLS?";
+    }
+
+    static boolean isGreeting(byte[] first) {
+        return first.length == LENGTH && Arrays.equals(first, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
+    }
+
+    /** The version in the first {@link #LENGTH} bytes of a greeting or its answer. */
+    static int version(byte[] first) {
+        return ByteBuffer.wrap(first).getShort(MAGIC.length);
+    }
+
+    /**
+     * Reads the rest of a greeting, answers, and returns the id of the caller.
+     *
+     * @param version the newest that the caller speaks
+     * @throws RefusedGreetingException if the reception refuses the caller
+     */
+    static String answer(InputStream in, OutputStream out, int version, Reception reception) throws IOException {
+        int length = in.read();
+        byte[] id = in.readNBytes(Math.max(length, 0));
+        if (length < 1 || length > MAX_ID || id.length < length) {
+            throw new EOFException("no member id in the greeting");
+        }
+        String caller = new String(id, StandardCharsets.UTF_8);
+        out.write(ByteBuffer.allocate(LENGTH)
+                .put(MAGIC)
+                .putShort((short) Math.min(version, VERSION))
+                .array());
+        if (version >= 2) {
+            DataInputStream from = new DataInputStream(in);
+            Optional<Refusal> refused = reception.refusal(caller, text(from), part(from));
+            if (refused.isPresent()) {
+                Refusal refusal = refused.get();
+                out.write(parts(new byte[] {1}, bytes(refusal.member()), bytes(refusal.reason()), refusal.card()));
+                throw new RefusedGreetingException(refusal);
+            }
+            out.write(0);
+        }
+        return caller;
+    }
+
+    private static byte[] parts(byte[] head, byte[]... parts) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream to = new DataOutputStream(bytes);
+        to.write(head);
+        for (byte[] part : parts) {
+            to.writeShort(part.length);
+            to.write(part);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static byte[] part(DataInputStream from) throws IOException {
+        byte[] part = new byte[from.readUnsignedShort()];
+        from.readFully(part);
+        return part;
+    }
+
+    private static String text(DataInputStream from) throws IOException {
+        return new String(part(from), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,310 @@
+package io.rollcall.raft.transport.link;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests to another member, over one connection that the first request opens. Methods never block on the network. A
+ * lost connection fails its requests; the next request opens another one.
+ */
+public final class MemberLink implements Closeable {
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final int PROBE_MILLIS = 200;
+
+    /** Minimum time between two attempts to connect. */
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    /** Interval at which a member that spoke gRPC is greeted again. It may have a newer release by then. */
+    private static final Duration NEXT_GREETING = Duration.ofSeconds(10);
+
+    /** For the handshakes. Afterwards, a connection may be silent. */
+    private static final int GREETING_MILLIS = 5_000;
+
+    private final String self;
+    private final String name;
+    private final Wire wire;
+    private final Executor writers;
+    private final Consumer<byte[]> notices;
+    private final Supplier<byte[]> card;
+
+    /** Not resolved: it is looked up at each attempt, because a member may have moved. */
+    private volatile InetSocketAddress address;
+
+    private final AtomicLong progress = new AtomicLong();
+
+    private @Nullable CompletableFuture<Open> opening;
+    private volatile @Nullable Open open;
+    private volatile boolean older;
+    private boolean closed;
+    /** Why the last attempt to connect failed, or why its connection ended. */
+    private @Nullable Exception failure;
+
+    private long attemptedAt;
+    private volatile long greetedAt;
+
+    /**
+     * @param self id of this member
+     * @param name id of the other member
+     * @param writers runs writes that may block
+     * @param notices receives what the other member sends unasked, on the thread that reads
+     * @param card returns what the greeting says about this member, for the {@link Reception} of the other one
+     */
+    public MemberLink(
+            String self,
+            String name,
+            String host,
+            int port,
+            Wire wire,
+            Executor writers,
+            Consumer<byte[]> notices,
+            Supplier<byte[]> card) {
+        this.self = self;
+        this.name = name;
+        this.address = InetSocketAddress.createUnresolved(host, port);
+        this.wire = wire;
+        this.writers = writers;
+        this.notices = notices;
+        this.card = card;
+    }
+
+    /** A connection after its greeting, and the requests that wait for an answer. */
+    private final class Open {
+        private final LinkConnection connection;
+        private final Map<Integer, CompletableFuture<byte[]>> waiting = new ConcurrentHashMap<>();
+        private final AtomicInteger ids = new AtomicInteger();
+        private volatile @Nullable IOException end;
+
+        Open(LinkConnection connection) {
+            this.connection = connection;
+        }
+
+        CompletableFuture<byte[]> request(int kind, byte[] body) {
+            int id = ids.updateAndGet(last -> last == -1 ? 1 : last + 1);
+            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            waiting.put(id, answer);
+            connection.add(new Message(kind, id, body));
+            IOException ended = end;
+            if (ended == null) {
+                connection.flush();
+            } else {
+                fail(ended); // The connection ended before the request was among those that wait.
+            }
+            return answer;
+        }
+
+        private void receive(Message message) {
+            if (message.kind() == Message.NOTICE) {
+                notices.accept(message.body());
+                return;
+            }
+            if (message.id() == Message.PROGRESS.id()) {
+                progress.incrementAndGet();
+                return;
+            }
+            CompletableFuture<byte[]> request = waiting.remove(message.id());
+            if (request == null) {
+                return;
+            }
+            if (message.kind() == Message.ANSWER) {
+                request.complete(message.body());
+            } else {
+                request.completeExceptionally(
+                        new FailedRequestException(new String(message.body(), StandardCharsets.UTF_8)));
+            }
+        }
+
+        private void fail(IOException why) {
+            end = why;
+            waiting.keySet().forEach(id -> {
+                CompletableFuture<byte[]> request = waiting.remove(id);
+                if (request != null) {
+                    request.completeExceptionally(why);
+                }
+            });
+        }
+    }
+
+    /**
+     * Sends a request, and connects before if necessary.
+     *
+     * @param kind not negative
+     */
+    public CompletableFuture<byte[]> request(int kind, byte[] body) {
+        Open now = open;
+        return now != null ? now.request(kind, body) : connect().thenCompose(opened -> opened.request(kind, body));
+    }
+
+    /** Sends a message without an answer, if there is a connection. */
+    public void notice(byte[] body) {
+        Open now = open;
+        if (now != null) {
+            now.connection.add(Message.notice(body));
+            now.connection.flush();
+        }
+    }
+
+    /** A count that rises while the member receives a request that takes long to arrive. */
+    public long progress() {
+        return progress.get();
+    }
+
+    /** Ends the connection if the address is a new one. The next request goes there. */
+    public synchronized void moveTo(String host, int port) {
+        InetSocketAddress moved = InetSocketAddress.createUnresolved(host, port);
+        if (!moved.equals(address)) {
+            address = moved;
+            failure = null;
+            older = false;
+            reconnect();
+        }
+    }
+
+    private static InetSocketAddress resolved(InetSocketAddress named) {
+        return new InetSocketAddress(named.getHostString(), named.getPort());
+    }
+
+    public boolean isOpen() {
+        return open != null;
+    }
+
+    /** Opens the connection if there is none. Fails with {@link OlderMemberException} if the member speaks gRPC only. */
+    public CompletableFuture<Void> open() {
+        return open != null
+                ? CompletableFuture.completedFuture(null)
+                : connect().thenApply(opened -> null);
+    }
+
+    /** Whether the last greeting showed a member that speaks gRPC only. */
+    public boolean isOlder() {
+        if (older && LinkThreads.nanos() - greetedAt > NEXT_GREETING.toNanos()) {
+            CompletableFuture<Open> unused = connect();
+        }
+        return older;
+    }
+
+    /** Ends the connection, which may be dead. The next request opens another one. */
+    public void reconnect() {
+        Open now = open;
+        if (now != null) {
+            now.connection.close();
+        } else if (older) {
+            // It may have been replaced by a newer release.
+            CompletableFuture<Open> unused = connect();
+        }
+    }
+
+    /** Whether the member's port refuses connections, because its process has ended. Blocks for a moment. */
+    public boolean isGone() {
+        try (Socket probe = new Socket()) {
+            probe.connect(resolved(address), PROBE_MILLIS);
+            return false;
+        } catch (ConnectException refused) {
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    private synchronized CompletableFuture<Open> connect() {
+        CompletableFuture<Open> running = opening;
+        if (running != null) {
+            return running;
+        }
+        if (closed) {
+            return CompletableFuture.failedFuture(new IOException("this member stops"));
+        }
+        Exception last = failure;
+        if (last != null && LinkThreads.nanos() - attemptedAt < PAUSE.toNanos()) {
+            return CompletableFuture.failedFuture(last);
+        }
+        CompletableFuture<Open> opened = new CompletableFuture<>();
+        LinkThreads.start("raft-to-" + name, () -> run(opened));
+        opening = opened; // The new thread changes it only after this method.
+        attemptedAt = LinkThreads.nanos();
+        return opened;
+    }
+
+    /** Connects, and then reads until the connection ends. */
+    private void run(CompletableFuture<Open> opened) {
+        InetSocketAddress to = address;
+        Open now;
+        try {
+            now = new Open(greet(to));
+        } catch (IOException | RuntimeException failed) {
+            ended(failed);
+            opened.completeExceptionally(failed);
+            return;
+        }
+        synchronized (this) {
+            open = now;
+            older = false;
+            if (closed || !to.equals(address)) {
+                now.connection.close();
+            }
+        }
+        opened.complete(now);
+        IOException why = new IOException("the connection to " + name + " was lost");
+        try (LinkConnection connection = now.connection) {
+            while (true) {
+                now.receive(connection.read());
+            }
+        } catch (IOException | RuntimeException lost) {
+            why.initCause(lost);
+        } finally {
+            // First, so that whoever learns of the failure can send the request again.
+            ended(why);
+            now.fail(why);
+        }
+    }
+
+    private synchronized void ended(Exception why) {
+        open = null;
+        opening = null;
+        failure = why;
+        greetedAt = LinkThreads.nanos();
+        older = why instanceof OlderMemberException;
+    }
+
+    private LinkConnection greet(InetSocketAddress to) throws IOException {
+        // The socket of a channel blocks in one system call again after the time limits of the greeting. Another one
+        // would need three for each read.
+        Socket socket = SocketChannel.open().socket();
+        try {
+            socket.setTcpNoDelay(true);
+            socket.setKeepAlive(true);
+            socket.connect(resolved(to), CONNECT_MILLIS);
+            socket.setSoTimeout(GREETING_MILLIS);
+            Socket called = wire.call(socket, to.getHostString(), to.getPort());
+            Greeting.call(called.getInputStream(), called.getOutputStream(), self, name, card.get());
+            socket.setSoTimeout(0);
+            return new LinkConnection(called, socket, writers);
+        } catch (IOException | RuntimeException failed) {
+            socket.close();
+            throw failed;
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        Open now = open;
+        if (now != null) {
+            now.connection.close();
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package io.rollcall.raft.transport.link;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** Decides whether a port takes the connection of a member. Members of version 1 of the protocol are not asked. */
+public interface Reception {
+    /**
+     * Returns empty to take the connection.
+     *
+     * @param wanted id of the member that the caller wants to reach
+     * @param card what the caller says about itself; this package does not read it
+     */
+    default Optional<Refusal> refusal(String caller, String wanted, byte[] card) throws IOException {
+        return Optional.empty();
+    }
+
+    /**
+     * The answer to a refused caller.
+     *
+     * @param member id of the member that refuses
+     * @param card what that member says about itself
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Refusal(String member, String reason, byte[] card) {}
+}

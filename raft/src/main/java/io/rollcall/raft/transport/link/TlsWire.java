@@ -1,0 +1,85 @@
+package io.rollcall.raft.transport.link;
+
+import io.rollcall.client.tls.CipherOrder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+
+/**
+ * TLS 1.3 with certificates on both sides. The caller names the protocol in its first message (ALPN), from which the
+ * called member recognizes older members.
+ */
+public final class TlsWire implements Wire {
+    private static final String PROTOCOL = "rollcall-raft";
+    private static final String OLDER_PROTOCOL = "h2";
+
+    private final KeyManager[] keys;
+    private final TrustManager[] trusted;
+
+    public TlsWire(KeyManager keys, TrustManager trusted) {
+        this.keys = new KeyManager[] {keys};
+        this.trusted = new TrustManager[] {trusted};
+    }
+
+    /** A new context for each connection, so that no session outlives the certificates that began it. */
+    private SSLSocketFactory sockets() throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(keys, trusted, null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException missing) {
+            throw new IOException("TLS 1.3 cannot be used: " + missing.getMessage(), missing);
+        }
+    }
+
+    @Override
+    public Socket call(Socket connected, String host, int port) throws IOException {
+        SSLSocket socket = (SSLSocket) sockets().createSocket(connected, host, port, true);
+        SSLParameters parameters = parameters(socket, PROTOCOL, OLDER_PROTOCOL);
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        if (!PROTOCOL.equals(socket.getApplicationProtocol())) {
+            socket.close();
+            throw new OlderMemberException();
+        }
+        return socket;
+    }
+
+    @Override
+    public Accepted accept(Socket accepted) throws IOException {
+        ClientHello hello = ClientHello.read(accepted.getInputStream());
+        // An older member offers nothing else. Web browsers and scanners do, and must not start a gRPC server.
+        if (hello.protocols().equals(List.of(OLDER_PROTOCOL))) {
+            return new Accepted.Older(hello.bytes());
+        }
+        if (!hello.protocols().contains(PROTOCOL)) {
+            throw new IOException("a connection that is not from a member");
+        }
+        SSLSocket socket = (SSLSocket) sockets().createSocket(accepted, new ByteArrayInputStream(hello.bytes()), true);
+        SSLParameters parameters = CipherOrder.prefer(parameters(socket, PROTOCOL));
+        parameters.setNeedClientAuth(true);
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        byte[] first = socket.getInputStream().readNBytes(Greeting.LENGTH);
+        if (!Greeting.isGreeting(first)) {
+            throw new IOException("a connection that is not from a member");
+        }
+        return new Accepted.Member(socket, Greeting.version(first));
+    }
+
+    private static SSLParameters parameters(SSLSocket socket, String... protocols) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setApplicationProtocols(protocols);
+        return parameters;
+    }
+}

@@ -1,0 +1,153 @@
+package io.rollcall.raft.group;
+
+import static io.rollcall.raft.Stores.await;
+import static io.rollcall.raft.Stores.committed;
+import static io.rollcall.raft.Stores.eventually;
+import static io.rollcall.raft.Stores.propose;
+import static io.rollcall.raft.Stores.register;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.raft.RaftStore;
+import io.rollcall.raft.Stores;
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.testkit.Eventually;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The status of a member that was removed while it was down, and of one whose group has no majority, says what to do.
+ */
+@Tag("system")
+class RemovedMemberTest {
+    private final Path directory;
+
+    RemovedMemberTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    @Test
+    void a_member_that_was_removed_while_it_was_down_waits_with_the_command_and_goes_on_once_added() {
+        RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom())
+                .withNodes(member -> Optional.of("http://" + member + ".example:8761"));
+        try (Stores stores = new Stores(directory, 3).with(environment).startAll()) {
+            committed(stores.leader(), register("before"));
+            Member member = stores.members().stream()
+                    .filter(one -> one.id().equals(stores.follower().status().self()))
+                    .findFirst()
+                    .orElseThrow();
+            stores.stop(member.id());
+            RaftStore leader = stores.leader();
+            assertThat(leader.remove(member.id()).join()).isInstanceOf(MembershipResult.Done.class);
+
+            RaftStore removed = stores.start(member.id());
+            await(removed, State.JOINING);
+            String leaderId = stores.leader().status().self();
+            String why = "this member, " + member.id() + ", was removed from the group that " + leaderId
+                    + " leads. To add it again, run 'rollcall raft add " + member.id() + "@" + member.address()
+                    + " --at http://" + leaderId
+                    + ".example:8761'; to keep it out, delete raft.members from its settings";
+            Awaitility.await("it says so as long as it waits")
+                    .during(Duration.ofSeconds(6))
+                    .atMost(10, TimeUnit.SECONDS)
+                    .until(() -> removed.status().state() == State.JOINING
+                            && removed.status().why().equals(why));
+            assertThat(propose(removed, register("refused")))
+                    .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
+                            .isEqualTo(why));
+
+            assertThat(stores.leader().add(member).join()).isInstanceOf(MembershipResult.Done.class);
+            await(removed, State.RUNNING);
+            assertThat(removed.status().why()).isEmpty();
+            committed(removed, register("after"));
+
+            // Needs two of three votes, so the member takes part in elections again.
+            stores.stop(stores.leader().status().self());
+            eventually(removed, register("with its vote"));
+        }
+    }
+
+    @Test
+    void a_member_that_is_removed_while_it_runs_says_so_in_one_line_and_goes_on_once_added() {
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        try (Stores stores = new Stores(directory, 3).cluster("removal").startAll()) {
+            eventually(stores.leader(), register("before"));
+            RaftStore removed = stores.follower();
+            Member member = stores.settings(removed.status().self(), stores.members())
+                    .selfMember()
+                    .orElseThrow();
+            Logger log = (Logger) LoggerFactory.getLogger("io.rollcall.raft");
+            log.addAppender(logged);
+            assertThat(stores.leader().remove(member.id()).join()).isInstanceOf(MembershipResult.Done.class);
+
+            await(removed, State.JOINING);
+            // Long enough for an engine that closes to start again.
+            Eventually.pass(Duration.ofSeconds(5));
+            log.detachAppender(logged);
+            // Other tests may log at the same time.
+            String group =
+                    RaftSettings.groupId("removal").toString().substring(24).toUpperCase(Locale.ROOT);
+            assertThat(logged.list.stream().map(RemovedMemberTest::text))
+                    .filteredOn(text -> text.contains(member.address()) || text.contains(group))
+                    .singleElement(STRING)
+                    .startsWith("INFO")
+                    .contains(member.id() + ", was removed from the group", "rollcall raft add " + member.id());
+
+            stores.stop(member.id());
+            RaftStore restarted = stores.start(member.id());
+            await(restarted, State.JOINING);
+            assertThat(restarted.status().why()).contains(member.id() + ", was removed from its group");
+
+            await(() -> stores.leader().add(member).join() instanceof MembershipResult.Done);
+            await(restarted, State.RUNNING);
+            eventually(restarted, register("after"));
+        }
+    }
+
+    private static String text(ILoggingEvent event) {
+        IThrowableProxy thrown = event.getThrowableProxy();
+        return event.getLevel() + " " + event.getFormattedMessage() + (thrown == null ? "" : thrown.getMessage());
+    }
+
+    @Test
+    void a_member_without_a_majority_names_the_members_that_do_not_answer() {
+        try (Stores stores = new Stores(directory, 3).startAll()) {
+            committed(stores.leader(), register("before"));
+            List.of("n0", "n2").forEach(stores::stop);
+            RaftStore left = stores.get("n1");
+
+            await(() -> left.status()
+                    .why()
+                    .equals("there is no leader: 2 of 3 members have to run, and n0, n2" + " do not answer"));
+            assertThat(left.status().state()).isEqualTo(State.RUNNING);
+            assertThat(propose(left, register("lost")))
+                    .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
+                            .contains("n0, n2 do not answer"));
+
+            stores.start("n0");
+            eventually(left, register("after"));
+            await(() -> left.status().why().isEmpty());
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests of the connections between members, with real sockets on loopback. */
-@NullMarked
-package io.rollcall.raft.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,54 @@
+package io.rollcall.raft.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rollcall.raft.Stores;
+import io.rollcall.raft.agreement.Fingerprint;
+import io.rollcall.raft.entry.TableDigest;
+import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.link.FailedRequestException;
+import io.rollcall.raft.transport.link.MemberLink;
+import io.rollcall.raft.transport.link.PlainWire;
+import io.rollcall.testkit.Eventually;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemberRequestsTest {
+    private static final byte[] GARBAGE = {127, 0, 127};
+    private static final Fingerprint EMPTY =
+            new Fingerprint(RaftSettings.groupId("test"), -1, TableDigest.EMPTY, false);
+
+    @Test
+    void requests_that_a_member_does_not_understand_fail_with_the_reason(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 3)) {
+            stores.start("n0");
+            int port = stores.members().get(0).port();
+            try (MemberLink link = new MemberLink(
+                    "n1", "n0", "127.0.0.1", port, new PlainWire(), Runnable::run, notice -> {}, EMPTY::toBytes)) {
+                Eventually.until("its port is open", () -> link.open()
+                        .handle((opened, failure) -> failure == null)
+                        .get());
+
+                assertThatThrownBy(() -> answer(link.request(77, GARBAGE)))
+                        .cause()
+                        .isInstanceOf(FailedRequestException.class)
+                        .hasMessage("a request of the unknown kind 77");
+                link.notice(GARBAGE);
+                for (MemberCall call : MemberCall.values()) {
+                    assertThatThrownBy(() -> answer(link.request(call.kind(), GARBAGE)))
+                            .as("%s", call)
+                            .hasCauseInstanceOf(FailedRequestException.class);
+                }
+                assertThat(link.isOpen()).isTrue();
+            }
+        }
+    }
+
+    private static byte[] answer(CompletableFuture<byte[]> request) throws Exception {
+        return request.get(1, TimeUnit.MINUTES);
+    }
+}

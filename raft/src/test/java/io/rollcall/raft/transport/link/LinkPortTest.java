@@ -1,0 +1,202 @@
+package io.rollcall.raft.transport.link;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rollcall.testkit.Eventually;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(value = 2, unit = TimeUnit.MINUTES)
+class LinkPortTest {
+    private final Members members = new Members();
+
+    @AfterEach
+    void close() throws Exception {
+        members.close();
+    }
+
+    /** Waits until the other side has closed the connection. Fails if it sends anything before. */
+    private static void assertClosed(Socket socket) throws IOException {
+        int next;
+        try {
+            next = socket.getInputStream().read();
+        } catch (SocketException reset) {
+            return; // The other side had not read everything.
+        }
+        assertThat(next).isEqualTo(-1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"GET / HTTP/1.1\r\n\r\n", "\u0016\u0003\u0001\u0000\u0010hello", "RCRAFT\u0000\u0001\u0000"})
+    void whoever_is_not_a_member_is_disconnected_without_an_answer(String first) throws Exception {
+        Socket stranger = members.connect(members.port(Members.ECHO).number());
+        stranger.getOutputStream().write(first.getBytes(US_ASCII));
+        assertClosed(stranger);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, LinkConnection.MAX_BODY + 1})
+    void a_message_of_an_impossible_length_ends_its_connection_only(int length) throws Exception {
+        LinkPort port = members.port(Members.ECHO);
+        MemberLink other = members.link(port.number());
+        Socket socket = members.connect(port.number());
+        Greeting.call(socket.getInputStream(), socket.getOutputStream(), "n3", "n2", new byte[0]);
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(LinkConnection.HEADER).putInt(length).array());
+        assertClosed(socket);
+        assertThat(other.request(0, new byte[7]).get(1, TimeUnit.MINUTES)).hasSize(7);
+    }
+
+    @Test
+    void strangers_keep_no_member_from_connecting() throws Exception {
+        LinkPort port = members.port(Members.ECHO);
+        Socket first = members.connect(port.number());
+        for (int i = 0; i < 2 * Callers.MAX_NEW; i++) {
+            members.connect(port.number());
+        }
+        assertThat(members.link(port.number()).request(0, new byte[7]).get(1, TimeUnit.MINUTES))
+                .hasSize(7);
+        assertClosed(first);
+    }
+
+    @Test
+    void there_is_a_limit_for_the_number_of_members() throws Exception {
+        LinkPort port = members.port(Members.ECHO);
+        for (int i = 0; i < Callers.MAX_MEMBERS; i++) {
+            members.greet(port.number(), "m" + i);
+        }
+        LinkConnection tooMany = members.greet(port.number(), "n1");
+        assertThatThrownBy(tooMany::read).isInstanceOf(IOException.class);
+        LinkConnection again = members.greet(port.number(), "m7");
+        again.add(new Message(0, 1, new byte[3]));
+        again.flush();
+        assertThat(again.read().body()).hasSize(3);
+    }
+
+    @Test
+    void a_new_connection_of_a_member_replaces_its_last_one() throws Exception {
+        LinkPort port = members.port(Members.ECHO);
+        LinkConnection dead = members.greet(port.number(), "n3");
+        members.greet(port.number(), "n3");
+        assertThatThrownBy(dead::read).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void a_member_whose_requests_hang_gets_a_limited_number_of_threads() throws Exception {
+        Semaphore handled = new Semaphore(0);
+        CompletableFuture<?> disk = new CompletableFuture<>();
+        LinkPort port = members.port((from, kind, body, answer) -> {
+            handled.release();
+            disk.join();
+            answer.send(body);
+        });
+        try {
+            for (int i = 0; i < Callers.MAX_THREADS; i++) {
+                LinkConnection caller = members.greet(port.number(), "n1");
+                caller.add(new Message(0, 1, new byte[0]));
+                caller.flush();
+                handled.acquire();
+            }
+            LinkConnection tooMany = members.greet(port.number(), "n1");
+            assertThatThrownBy(tooMany::read).isInstanceOf(EOFException.class);
+        } finally {
+            disk.cancel(false);
+        }
+        Eventually.until("the member is served again", () -> {
+            LinkConnection again = members.greet(port.number(), "n1");
+            again.add(new Message(0, 1, new byte[0]));
+            again.flush();
+            return handled.tryAcquire(1, TimeUnit.SECONDS);
+        });
+    }
+
+    @Test
+    void a_caller_that_does_not_read_its_answers_blocks_nobody_until_it_is_disconnected() throws Exception {
+        byte[] large = new byte[100_000];
+        CountDownLatch handled = new CountDownLatch(300);
+        LinkPort port = members.port((from, kind, body, answer) -> {
+            answer.send(large);
+            handled.countDown();
+        });
+        LinkConnection caller = members.greet(port.number(), "n3");
+        for (int i = 0; i < 300; i++) {
+            caller.add(new Message(0, i, new byte[0]));
+        }
+        caller.flush();
+        // Their answers are much larger than what the operating system keeps for both sockets.
+        assertThat(handled.await(1, TimeUnit.MINUTES)).isTrue();
+
+        for (int i = 0; i < 500; i++) {
+            caller.add(new Message(0, i, new byte[0]));
+        }
+        caller.flush();
+        assertThatThrownBy(() -> {
+                    while (true) {
+                        caller.read();
+                    }
+                })
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void a_fault_while_answering_ends_only_that_connection() throws Exception {
+        AtomicInteger requests = new AtomicInteger();
+        LinkPort port = members.port((from, kind, body, answer) -> {
+            if (requests.incrementAndGet() == 1) {
+                throw new IllegalStateException("planted");
+            }
+            answer.send(body);
+        });
+        LinkConnection first = members.greet(port.number(), "n3");
+        first.add(new Message(0, 1, new byte[0]));
+        first.flush();
+        assertThatThrownBy(first::read).isInstanceOf(IOException.class);
+        assertThat(members.link(port.number()).request(0, new byte[7]).get(1, TimeUnit.MINUTES))
+                .hasSize(7);
+    }
+
+    @Test
+    void a_connection_that_begins_like_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
+        byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
+        try (ServerSocket grpc = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
+            LinkPort port = members.port(new PlainWire(), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+            Socket older = members.connect(port.number());
+            older.getOutputStream().write(preface);
+            try (Socket passedOn = grpc.accept()) {
+                InputStream there = passedOn.getInputStream();
+                assertThat(there.readNBytes(preface.length)).isEqualTo(preface);
+                passedOn.getOutputStream().write("settings".getBytes(US_ASCII));
+                assertThat(older.getInputStream().readNBytes(8)).isEqualTo("settings".getBytes(US_ASCII));
+            }
+            assertClosed(older);
+        }
+    }
+
+    @Test
+    void a_closed_port_closes_its_connections() throws Exception {
+        LinkPort port = members.port(Members.ECHO);
+        LinkConnection member = members.greet(port.number(), "n3");
+        Socket silent = members.connect(port.number());
+        port.close();
+        assertThatThrownBy(member::read).isInstanceOf(IOException.class);
+        assertClosed(silent);
+    }
+}

@@ -1,0 +1,87 @@
+package io.rollcall.raft.transport.link;
+
+import io.rollcall.raft.transport.link.LinkPort.OlderMembers;
+import io.rollcall.raft.transport.link.LinkPort.Requests;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Opens ports and links on loopback, and closes them all. */
+final class Members implements AutoCloseable {
+    static final Requests ECHO = (from, kind, body, answer) -> answer.send(body);
+
+    /** For tests without a member of an older release. */
+    static final OlderMembers NO_OLDER = () -> {
+        throw new IOException("no older member was expected");
+    };
+
+    /** Notices that the links have received. */
+    final BlockingQueue<byte[]> notices = new LinkedBlockingQueue<>();
+
+    final ExecutorService writers = Executors.newCachedThreadPool();
+    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+    <T extends AutoCloseable> T closing(T made) {
+        opened.push(made);
+        return made;
+    }
+
+    LinkPort port(Wire wire, Requests requests, OlderMembers older) throws IOException {
+        return closing(LinkPort.open(loopback(0), wire, requests, older));
+    }
+
+    LinkPort port(Requests requests) throws IOException {
+        return port(new PlainWire(), requests, NO_OLDER);
+    }
+
+    MemberLink link(Wire wire, int port) {
+        return closing(new MemberLink("n1", "n2", "127.0.0.1", port, wire, writers, notices::add, () -> new byte[0]));
+    }
+
+    MemberLink link(int port) {
+        return link(new PlainWire(), port);
+    }
+
+    /** Connects without a greeting. Reads fail after half a minute. */
+    Socket connect(int port) throws IOException {
+        Socket socket = closing(new Socket());
+        socket.connect(loopback(port));
+        socket.setSoTimeout(30_000);
+        return socket;
+    }
+
+    /** Connects as the member {@code id}, and leaves it to the test to read and write. */
+    LinkConnection greet(int port, String id) throws IOException {
+        Socket socket = connect(port);
+        Greeting.call(socket.getInputStream(), socket.getOutputStream(), id, "n2", new byte[0]);
+        return new LinkConnection(socket, socket, writers);
+    }
+
+    /** Answers the rest of a greeting as a member that knows only version 1. */
+    static void answerGreeting(Socket caller) throws IOException {
+        Greeting.answer(caller.getInputStream(), caller.getOutputStream(), 1, new Reception() {});
+    }
+
+    static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    @Override
+    public void close() {
+        for (AutoCloseable each : opened) {
+            try {
+                each.close();
+            } catch (Exception failed) {
+                throw new IllegalStateException(failed);
+            }
+        }
+        writers.shutdown();
+    }
+}

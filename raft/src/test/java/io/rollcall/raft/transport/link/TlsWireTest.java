@@ -1,0 +1,184 @@
+package io.rollcall.raft.transport.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.client.tls.IdentityFiles;
+import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
+
+@Timeout(value = 2, unit = TimeUnit.MINUTES)
+class TlsWireTest {
+    @TempDir
+    static Path folder = Path.of(".");
+
+    private static TestIdentity ours;
+    private static TestIdentity strange;
+    private final Members members = new Members();
+
+    @BeforeAll
+    static void create() {
+        ours = TestIdentity.create(folder, "ours");
+        strange = TestIdentity.create(folder, "strange");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        members.close();
+    }
+
+    private static TlsWire wire(TestIdentity identity, TestIdentity trusted) throws Exception {
+        return new TlsWire(
+                IdentityFiles.open(identity.key(), identity.certificate()).keyManager(),
+                TrustedFile.open(trusted.certificate()).trustManager());
+    }
+
+    private LinkPort port() throws Exception {
+        return members.port(wire(ours, ours), Members.ECHO, Members.NO_OLDER);
+    }
+
+    @Test
+    void members_with_certificates_of_their_authority_exchange_messages() throws Exception {
+        MemberLink link = members.link(wire(ours, ours), port().number());
+        List<CompletableFuture<byte[]>> answers = IntStream.range(0, 100)
+                .mapToObj(i -> link.request(0, new byte[i * 1_000]))
+                .toList();
+        for (int i = 0; i < 100; i++) {
+            assertThat(answers.get(i).get(1, TimeUnit.MINUTES)).hasSize(i * 1_000);
+        }
+    }
+
+    @Test
+    void a_certificate_of_another_authority_is_refused_and_the_log_says_so() throws Exception {
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.start();
+        Logger log = (Logger) LoggerFactory.getLogger(LinkPort.class);
+        log.addAppender(logged);
+        try {
+            int port = port().number();
+            assertRefused(
+                    members.link(wire(strange, ours), port),
+                    IOException.class,
+                    logged,
+                    "a Raft member at 127.0.0.1"
+                            + " cannot connect to this one: it has no certificate of a CA that is trusted here");
+            assertRefused(
+                    members.link(wire(ours, strange), port),
+                    SSLException.class,
+                    logged,
+                    "it refuses the certificate of this member");
+        } finally {
+            log.detachAppender(logged);
+        }
+    }
+
+    /** Connects until the port logs the reason, as members do. The alert that names it may be lost with its connection. */
+    private static void assertRefused(
+            MemberLink link, Class<? extends Throwable> cause, ListAppender<ILoggingEvent> logged, String reason) {
+        Eventually.asserted(() -> {
+            CompletableFuture<byte[]> refused = link.request(0, new byte[3]);
+            assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(cause);
+            assertThat(List.copyOf(logged.list))
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .anyMatch(line -> line.contains(reason));
+        });
+    }
+
+    @Test
+    void a_member_without_tls_is_told_of_a_possible_reason() throws Exception {
+        CompletableFuture<Void> opened = members.link(port().number()).open();
+        assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES)).hasMessageContaining("does only one of both members");
+    }
+
+    @Test
+    void a_link_to_a_member_that_does_not_read_can_be_closed() throws Exception {
+        TlsWire wire = wire(ours, ours);
+        try (ServerSocket silent = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
+            MemberLink link = members.link(wire, silent.getLocalPort());
+            CompletableFuture<Void> opened = link.open();
+            Socket accepted = members.closing(silent.accept());
+            Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
+            Members.answerGreeting(secured);
+            opened.get(1, TimeUnit.MINUTES);
+            CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
+            link.close();
+            assertThatThrownBy(() -> request.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(IOException.class);
+        }
+    }
+
+    /** Like gRPC, which offers and accepts nothing but HTTP/2. */
+    private static void speak(SSLSocket socket, String... protocols) {
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(protocols);
+        socket.setSSLParameters(parameters);
+    }
+
+    @Test
+    void a_member_that_accepts_only_http2_is_of_an_older_release() throws Exception {
+        try (SSLServerSocket older = (SSLServerSocket) ours.serving()
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, Members.loopback(0).getAddress())) {
+            CompletableFuture<Void> opened =
+                    members.link(wire(ours, ours), older.getLocalPort()).open();
+            SSLSocket accepted = (SSLSocket) members.closing(older.accept());
+            speak(accepted, "h2");
+            accepted.startHandshake();
+            assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(OlderMemberException.class);
+        }
+    }
+
+    @Test
+    void only_a_client_that_offers_nothing_but_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
+        SSLContext client = TestIdentity.trusting("TLS", ours);
+        try (SSLServerSocket grpc = (SSLServerSocket) ours.serving()
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, Members.loopback(0).getAddress())) {
+            LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+            SSLSocket browser =
+                    (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
+            speak(browser, "h2", "http/1.1");
+            assertThatThrownBy(browser::startHandshake).isInstanceOf(IOException.class);
+
+            SSLSocket older =
+                    (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
+            speak(older, "h2");
+            CompletableFuture<?> handshake = CompletableFuture.runAsync(
+                    () -> {
+                        try {
+                            older.startHandshake();
+                        } catch (IOException failed) {
+                            throw new AssertionError(failed);
+                        }
+                    },
+                    members.writers);
+            SSLSocket passedOn = (SSLSocket) members.closing(grpc.accept());
+            speak(passedOn, "h2");
+            passedOn.startHandshake();
+            handshake.get(1, TimeUnit.MINUTES);
+            assertThat(older.getApplicationProtocol()).isEqualTo("h2");
+        }
+    }
+}

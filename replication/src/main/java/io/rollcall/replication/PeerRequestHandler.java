@@ -1,0 +1,94 @@
+package io.rollcall.replication;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.Synchronizer;
+import io.rollcall.replication.peer.PeerLinks;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.cluster.BatchResult;
+import io.rollcall.replication.wire.FromPeer;
+import io.rollcall.replication.wire.MalformedMessageException;
+import io.rollcall.replication.wire.OutboxItem;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerCodec;
+import io.rollcall.replication.wire.PeerRequest;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** Answers the requests of peers on the threads that received them. */
+final class PeerRequestHandler {
+    /** How long a pull waits for missing writes of other nodes: those nodes have probably sent them here as well. */
+    private static final Duration ON_THEIR_WAY = Duration.ofMillis(300);
+
+    private final Replica replica;
+    private final DistroProtocol distro;
+    private final PeerLinks links;
+    private final Synchronizer synchronizer;
+    private final Loop loop;
+    private final int partBytes;
+    private final Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery;
+
+    PeerRequestHandler(
+            Replica replica,
+            PeerLinks links,
+            Synchronizer synchronizer,
+            Loop loop,
+            int partBytes,
+            Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
+        this.replica = replica;
+        this.distro = new DistroProtocol(replica);
+        this.links = links;
+        this.synchronizer = synchronizer;
+        this.loop = loop;
+        this.partBytes = partBytes;
+        this.delivery = delivery;
+    }
+
+    byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {
+        FromPeer<PeerRequest> from = PeerCodec.decodeRequest(kind, request);
+        PeerAnswer answer = replica.fenced()
+                .<PeerAnswer>map(PeerAnswer.Declined::new)
+                .orElseGet(() -> answer(kind, from.sender(), from.message()));
+        long newest = replica.protocol().newestLife(from.sender().name());
+        return PeerCodec.encode(replica.self(), newest, answer);
+    }
+
+    private PeerAnswer answer(PeerRequest.Kind kind, NodeId sender, PeerRequest request) {
+        links.requested(sender);
+        return switch (kind) {
+            case BATCH -> receive(sender, (PeerRequest.Batch) request);
+            case PULL -> distro.part((PeerRequest.Pull) request, partBytes);
+            case DIGEST -> {
+                distro.agreeOn(((PeerRequest.Digest) request).key());
+                yield distro.root();
+            }
+            case BUCKETS -> distro.list((PeerRequest.Buckets) request);
+            case REPAIR -> distro.repair((PeerRequest.Repair) request);
+            case FORWARD -> replica.protocol().forwarded(sender, (PeerRequest.Forward) request);
+            case CLAIM -> replica.protocol().claimed(sender, (PeerRequest.Claims) request);
+            case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
+        };
+    }
+
+    private PeerAnswer receive(NodeId sender, PeerRequest.Batch batch) {
+        for (OutboxItem item : batch.items()) {
+            if (item instanceof OutboxItem.Summary summary) {
+                links.summarized(sender, summary);
+            }
+        }
+        BatchResult received = replica.protocol().receive(sender, batch);
+        Vector missing = received.lacking();
+        if (received.gap()) {
+            loop.execute(() -> synchronizer.pullFrom(sender));
+        } else if (!missing.reached().isEmpty()) {
+            loop.after(ON_THEIR_WAY, () -> {
+                if (!replica.protocol().lacking(missing).reached().isEmpty()) {
+                    synchronizer.pullFrom(sender);
+                }
+            });
+        }
+        return new PeerAnswer.Taken(received.unknownContents());
+    }
+}

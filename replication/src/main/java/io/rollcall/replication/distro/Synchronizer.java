@@ -1,0 +1,163 @@
+package io.rollcall.replication.distro;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerLink;
+import io.rollcall.replication.peer.PeerLinks;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.wire.PeerAnswer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when this node pulls, and from which peer: all records in its first sync, and later the writes that a push or
+ * a summary shows to be missing. {@link Puller} merges the parts.
+ */
+public final class Synchronizer {
+    private static final Logger log = LoggerFactory.getLogger(Synchronizer.class);
+
+    /** A first sync is abandoned when it has received nothing for this long beyond the time-out. */
+    private static final Duration GRACE = Duration.ofSeconds(20);
+
+    private static final Duration RETRY = Duration.ofMillis(200);
+
+    /** Pause between the pulls of a node whose heap is too small: each of them repeats all that it lacks. */
+    private static final Duration SHORTFALL_PAUSE = Duration.ofSeconds(10);
+
+    private final Replica replica;
+    private final PeerLinks links;
+    private final Loop loop;
+    private final Duration timeout;
+    private final Puller puller;
+    /** Peers whose records were copied before their own first sync had ended. */
+    private final Set<PeerAddress> copiedUnready = new HashSet<>();
+
+    /** Until when the first sync looks for a peer to copy from; each received part extends it. */
+    private long deadline;
+
+    private volatile long endedAt;
+    private long lastPullEndedAt;
+
+    public Synchronizer(Replica replica, PeerLinks links, Loop loop, Duration timeout) {
+        this.replica = replica;
+        this.links = links;
+        this.loop = loop;
+        this.timeout = timeout;
+        this.puller = new Puller(replica);
+        this.endedAt = loop.nanos();
+    }
+
+    /** Returns when the last first sync ended. Any thread may call it. */
+    public long endedAt() {
+        return endedAt;
+    }
+
+    public void begin() {
+        copiedUnready.clear();
+        extendDeadline();
+        sync();
+        endInTime();
+    }
+
+    private void extendDeadline() {
+        deadline = loop.nanos() + timeout.toNanos();
+    }
+
+    /** Ends the first sync if nothing arrives any more. Its total time is unlimited: a large registry takes minutes. */
+    private void endInTime() {
+        long left = deadline + GRACE.toNanos() - loop.nanos();
+        if (left <= 0) {
+            endWithoutPeers();
+        } else if (!replica.isSynced()) {
+            loop.after(Duration.ofNanos(left), this::endInTime);
+        }
+    }
+
+    /** Copies from a ready peer; if none is ready yet, from all peers in turn; and otherwise from none. */
+    private void sync() {
+        if (links.isStopped() || replica.isSynced()) {
+            return;
+        }
+        List<PeerLink> candidates = links.matching(link -> link.isPeer() && !copiedUnready.contains(link.address));
+        if (candidates.isEmpty()) {
+            end("no node is ready yet, and every peer was asked");
+            return;
+        }
+        if (loop.nanos() >= deadline) {
+            endWithoutPeers();
+            return;
+        }
+        List<PeerLink> answering =
+                candidates.stream().filter(PeerLink::isAnswering).toList();
+        // Peers that are down cost a time-out each, and they may be the majority.
+        PeerLink link = links.random(answering.isEmpty() ? candidates : answering);
+        pull(link, puller.begin(result -> {
+            switch (result) {
+                case COMPLETE -> end("copied from " + link.address);
+                case FROM_UNREADY -> {
+                    copiedUnready.add(link.address);
+                    sync();
+                }
+                case FAILED -> loop.after(candidates.size() > 1 ? RETRY.dividedBy(2) : RETRY, this::sync);
+            }
+        }));
+    }
+
+    private void endWithoutPeers() {
+        if (!replica.isSynced()) {
+            puller.abandon();
+            log.warn(
+                    "no peer sent its registry within {} s, so this node starts without it; check that these run and can be"
+                            + " reached: {}",
+                    timeout.toSeconds(),
+                    links.matching(PeerLink::isPeer).stream()
+                            .map(link -> link.address)
+                            .toList());
+            end("without a peer");
+        }
+    }
+
+    private void end(String how) {
+        replica.synced(true);
+        endedAt = loop.nanos();
+        lastPullEndedAt = endedAt;
+        log.info("the registry can be read here: {} instances, {}", replica.size(), how);
+    }
+
+    /** Pulls missing writes from a node, unless another pull is running. */
+    public void pullFrom(NodeId node) {
+        PeerLink link = links.to(node.name());
+        if (replica.shortfall().bytes() > 0 && loop.nanos() - lastPullEndedAt < SHORTFALL_PAUSE.toNanos()) {
+            return;
+        }
+        if (link != null && !puller.isRunning() && replica.isSynced() && !links.isStopped()) {
+            pull(link, puller.begin(end -> {
+                lastPullEndedAt = loop.nanos();
+                if (end == Puller.End.FAILED) {
+                    // The next summary from any peer requests the missing writes again.
+                    puller.abandon();
+                }
+            }));
+        }
+    }
+
+    private void pull(PeerLink link, Puller.Pull pull) {
+        for (PullRange range : pull.toRequest()) {
+            links.send(link, pull.request(range), answer -> {
+                if (answer != null && link.isPeer()) {
+                    pull.take(range, answer.sender(), (PeerAnswer.Part) answer.message(), () -> {
+                        extendDeadline();
+                        pull(link, pull);
+                    });
+                } else {
+                    pull.failed(range);
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.rollcall.replication.peer;
+
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.PeerRequest;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One configured address: the node there, the state of the link, and the lane to it. */
+public final class PeerLink {
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
+    private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(1);
+    /** Upper limit of the pause that a busy peer can ask for. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+    public final PeerAddress address;
+    public final Outbox lane;
+    private final Map<String, ClusterView.Traffic> traffic = new TreeMap<>();
+
+    private @Nullable NodeId node;
+    private ClusterView.Link state = ClusterView.Link.NEW;
+    private String detail = "";
+    /** Number and first time of the failures since the last answer. */
+    private int failures;
+
+    private long failingSince;
+    /** No requests of regular rounds are sent before this time. */
+    private long notBefore;
+    /** Whether a failure since the last reply has shown how the peer stopped answering. */
+    private boolean lossKnown;
+
+    private long lastDigest;
+    private String digestResult = "";
+
+    PeerLink(PeerAddress address, int outboxBound) {
+        this.address = address;
+        this.lane = new Outbox(outboxBound);
+    }
+
+    /** The node that answered last at this address. */
+    @Nullable
+    NodeId node() {
+        return node;
+    }
+
+    /** The node's name, or the address if no node has answered. */
+    public String name() {
+        return node == null ? address.toString() : node.name();
+    }
+
+    /** Whether the named node has answered at this address. An address may be spelled like the name of a node. */
+    boolean leadsTo(String nodeName) {
+        return isPeer() && node != null && node.name().equals(nodeName);
+    }
+
+    /** Whether this address leads to another node, and is the one address in use for it. */
+    public boolean isPeer() {
+        return state != ClusterView.Link.SELF && state != ClusterView.Link.DUPLICATE;
+    }
+
+    public boolean isAnswering() {
+        return state == ClusterView.Link.UP || state == ClusterView.Link.ONE_WAY;
+    }
+
+    boolean isDue(long now) {
+        return now >= notBefore;
+    }
+
+    /** Returns the rest of the pause after the last failure. */
+    Duration pause(long now) {
+        return Duration.ofNanos(Math.max(notBefore - now, 0));
+    }
+
+    /** Whether a stopping node waits for this peer: it has answered before, and has not been failing for long. */
+    public boolean isWorthWaitingFor(long now) {
+        return isPeer() && node != null && (failures == 0 || now - failingSince < LONGEST_BACKOFF.toNanos());
+    }
+
+    void sent(PeerRequest.Kind kind, int bytes) {
+        count(kind, new ClusterView.Traffic(1, bytes, 0, 0));
+    }
+
+    void received(PeerRequest.Kind kind, int bytes) {
+        count(kind, new ClusterView.Traffic(0, 0, bytes, 0));
+    }
+
+    private void count(PeerRequest.Kind kind, ClusterView.Traffic more) {
+        traffic.merge(kind.path(), more, ClusterView.Traffic::plus);
+    }
+
+    /** Records an answer. Returns whether requests had failed before it. */
+    boolean answered(NodeId sender) {
+        boolean failed = failures > 0;
+        failures = 0;
+        node = sender;
+        return failed;
+    }
+
+    /** Records that the peer replied, even if it was busy or its answer is not usable. */
+    void replied() {
+        lossKnown = false;
+    }
+
+    /**
+     * Returns whether this is the first failure since the last reply that shows how the peer stopped answering. Only
+     * that one shows what the peer's clients experienced: a host that hung may be restarted and then refuse connections
+     * while the clients still wait.
+     */
+    boolean lost(PeerReply.Loss loss) {
+        boolean known = lossKnown;
+        lossKnown |= isPeer() && node != null && loss != PeerReply.Loss.UNCLEAR;
+        return lossKnown && !known;
+    }
+
+    void state(ClusterView.Link newState, String newDetail) {
+        state = newState;
+        detail = newDetail;
+    }
+
+    /** Stops using this address: it leads to this node itself, or to a node with another address. */
+    void exclude(ClusterView.Link reason, String newDetail, long now) {
+        state(reason, newDetail);
+        lane.drop();
+        notBefore = now;
+    }
+
+    /**
+     * Records a failure. The pause after it doubles with each further failure, up to {@link #LONGEST_BACKOFF}, and is
+     * randomly shortened by up to half, so that nodes that lost a peer together do not return to it together.
+     *
+     * @param chance a random number from 0 to 1
+     * @return whether this is the first failure since the last answer
+     */
+    boolean failed(PeerRequest.Kind kind, String why, Duration retryAfter, long now, double chance) {
+        count(kind, new ClusterView.Traffic(0, 0, 0, 1));
+        state(ClusterView.Link.DOWN, why);
+        long backoff = Math.min(FIRST_BACKOFF.toNanos() << Math.min(failures, 10), LONGEST_BACKOFF.toNanos());
+        long pause = Math.max(retryAfter.toNanos(), (long) (backoff * (1 - chance / 2)));
+        notBefore = now + Math.min(pause, LONGEST_PAUSE.toNanos());
+        if (failures++ == 0) {
+            failingSince = now;
+        }
+        return failures == 1;
+    }
+
+    public void digestEnded(String result, long now) {
+        lastDigest = now;
+        digestResult = result;
+    }
+
+    /** @param merged this node's last write that the peer has merged, according to its last summary */
+    ClusterView.Peer view(long merged, long now) {
+        return new ClusterView.Peer(
+                address,
+                Optional.ofNullable(node),
+                state,
+                detail,
+                lane.queued(),
+                lane.backlog(merged, now),
+                lastDigest == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(now - lastDigest)),
+                digestResult,
+                Map.copyOf(traffic));
+    }
+}

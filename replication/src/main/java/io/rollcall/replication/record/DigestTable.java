@@ -1,0 +1,130 @@
+package io.rollcall.replication.record;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sums of keyed hashes of the live records, by bucket and in total, updated with each change. Nodes with the same live
+ * records have the same sums. Tombstones do not count, because each node collects them at its own time. Dots do not
+ * count either: a record that is written again without a change stays the same record.
+ *
+ * <p>Hashes are added and not combined by XOR, which would hide a record that is counted twice. The key prevents
+ * clients from choosing records whose hashes have the same sum.
+ *
+ * <p>Guarded by the lock of {@link io.rollcall.replication.replica.Replica}.
+ */
+public final class DigestTable implements RecordTable.Observer {
+    private static final byte INSTANCE = 1;
+    private static final byte OVERRIDE = 2;
+
+    /** Block size of SHA-256. The key occupies the start of the first block. */
+    private static final int BLOCK = 64;
+
+    private final MessageDigest sha;
+    private final ByteBuffer fixed = ByteBuffer.allocate(2 * BLOCK);
+    private final long[] sums = new long[Bucket.COUNT];
+    private DigestKey key;
+    private long root;
+
+    public DigestTable(DigestKey key) {
+        this.key = key;
+        try {
+            sha = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java platform has SHA-256", impossible);
+        }
+    }
+
+    @Override
+    public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
+        if (before != null) {
+            remove(before);
+        }
+        if (now != null) {
+            add(now);
+        }
+    }
+
+    public void add(RegistryRecord record) {
+        if (record.isLive()) {
+            change(record.key(), hash(record));
+        }
+    }
+
+    public void remove(RegistryRecord record) {
+        if (record.isLive()) {
+            change(record.key(), -hash(record));
+        }
+    }
+
+    private void change(InstanceKey of, long by) {
+        sums[Bucket.of(of)] += by;
+        root += by;
+    }
+
+    /** Computes the sums of all stored records again with another key. */
+    public void rekey(DigestKey newKey, Iterable<? extends RegistryRecord> held) {
+        key = newKey;
+        root = 0;
+        Arrays.fill(sums, 0);
+        held.forEach(this::add);
+    }
+
+    public DigestKey key() {
+        return key;
+    }
+
+    public long root() {
+        return root;
+    }
+
+    public List<Long> sums() {
+        return LongStream.of(sums).boxed().toList();
+    }
+
+    private long hash(RegistryRecord record) {
+        fixed.clear().putLong(key.high()).putLong(key.low()).position(BLOCK);
+        byte[] app = utf8(record.key().app());
+        byte[] id = utf8(record.key().id());
+        // Hash the lengths first, so that different pairs of application and id cannot give the same bytes.
+        fixed.putInt(app.length).putInt(id.length);
+        byte[] last;
+        if (record instanceof InstanceRecord instance) {
+            Version version = instance.version();
+            fixed.put(INSTANCE);
+            putVersion(version);
+            last = utf8(version.home().name());
+        } else {
+            OverrideRecord override = (OverrideRecord) record;
+            InstanceStatus status = override.status();
+            fixed.put(OVERRIDE).putLong(override.stamp());
+            last = utf8(status == null ? "" : status.name());
+        }
+        sha.update(fixed.array(), 0, fixed.position());
+        sha.update(app);
+        sha.update(id);
+        return ByteBuffer.wrap(sha.digest(last)).getLong();
+    }
+
+    private void putVersion(Version version) {
+        fixed.putLong(version.dirty())
+                .putLong(version.life())
+                .put((byte) (version.cancelled() ? 1 : 0))
+                .putLong(version.epoch())
+                .put((byte) (version.tombstone() ? 1 : 0))
+                .putLong(version.contentHash())
+                .putLong(version.home().incarnation());
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

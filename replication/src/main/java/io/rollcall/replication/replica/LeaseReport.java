@@ -1,0 +1,83 @@
+package io.rollcall.replication.replica;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.ReplicaState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports when instances last renewed, and whether directly or through Eureka servers. Any thread may call it. */
+public final class LeaseReport {
+    private final ReplicaState state;
+
+    LeaseReport(ReplicaState state) {
+        this.state = state;
+    }
+
+    /**
+     * Returns when an instance was last known to be alive, in milliseconds since the epoch by this node's clock. For a
+     * persistent entry, this is when it began.
+     */
+    public long renewedAtMillis(Lease lease) {
+        return lease.isPermanent()
+                ? lease.registeredAtMillis()
+                : state.wallMillis()
+                        - Duration.ofNanos(state.now() - aliveAt(lease)).toMillis();
+    }
+
+    /**
+     * Returns the running time since an instance was last known to be alive, zero for a persistent entry. With Eureka's
+     * doubled leases it stays zero for one lease duration, because renewals are dated ahead.
+     */
+    public Duration sinceRenewal(Lease lease) {
+        return lease.isPermanent() ? Duration.ZERO : Duration.ofNanos(Math.max(state.now() - aliveAt(lease), 0));
+    }
+
+    /** Returns the rest of a lease in running time, the full duration for a persistent entry. */
+    public Duration remaining(Lease lease) {
+        if (lease.isPermanent()) {
+            return lease.duration();
+        }
+        long end = aliveAt(lease) + lease.duration().toNanos();
+        return Duration.ofNanos(Math.max(end - state.now(), 0));
+    }
+
+    private long aliveAt(Lease lease) {
+        return Math.max(otherHome(lease).map(state.vouches()::vouchedAt).orElse(0L), lease.renewedAt());
+    }
+
+    /**
+     * Returns the home of an instance if it is another node. Only the home knows when the instance renewed; this node
+     * knows when the home last vouched for it.
+     */
+    public Optional<NodeId> otherHome(Lease lease) {
+        return lease.isHome() || lease.isPermanent()
+                ? Optional.empty()
+                : Optional.ofNullable(state.table().live(lease.key()))
+                        .map(record -> record.version().home());
+    }
+
+    /** Whether the renewals of an instance reach this node only through Eureka servers. */
+    public boolean isRenewedOnlyByEurekaPeers(Lease lease) {
+        return lease.isRenewedOnlyByEurekaPeers(state.now());
+    }
+
+    /** Counts the listed instances whose renewals reach this node only through Eureka servers. */
+    public int renewedOnlyByEurekaPeers() {
+        long now = state.now();
+        return (int) state.live().allListed().stream()
+                .filter(instance -> instance.lease().isRenewedOnlyByEurekaPeers(now))
+                .count();
+    }
+
+    /** Returns the instances whose home is this node, except those that only Eureka servers renew. */
+    public List<InstanceKey> ownInstances() {
+        long now = state.now();
+        return state.leases().all().stream()
+                .filter(lease -> !lease.isRenewedOnlyByEurekaPeers(now))
+                .map(Lease::key)
+                .toList();
+    }
+}

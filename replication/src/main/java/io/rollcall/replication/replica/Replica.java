@@ -1,0 +1,433 @@
+package io.rollcall.replication.replica;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.ActiveClock;
+import io.rollcall.replication.lease.CutLeases;
+import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.LeaseBook;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.lease.Vouches;
+import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.DigestTable;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RecordTable;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.cluster.Coverage;
+import io.rollcall.replication.replica.cluster.KnownNode;
+import io.rollcall.replication.replica.cluster.NodeIdentity;
+import io.rollcall.replication.replica.cluster.PeerStreams;
+import io.rollcall.replication.replica.cluster.RecordMerger;
+import io.rollcall.replication.replica.preservation.HeldInstances;
+import io.rollcall.replication.replica.preservation.ReplacementClaims;
+import io.rollcall.replication.replica.preservation.SelfPreservation;
+import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.request.ClientChangeNotifier;
+import io.rollcall.replication.replica.request.ClientOperations;
+import io.rollcall.replication.replica.request.EurekaComparison;
+import io.rollcall.replication.replica.request.EurekaReconciliation;
+import io.rollcall.replication.replica.request.IgnoredAddresses;
+import io.rollcall.replication.replica.request.Notes;
+import io.rollcall.replication.replica.request.Renewals;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.request.TakeoverRules;
+import io.rollcall.replication.replica.state.ChangeListener;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.HomeCounts;
+import io.rollcall.replication.replica.state.InstanceEventListener;
+import io.rollcall.replication.replica.state.InstanceEvents;
+import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.LiveInstances;
+import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.replication.replica.state.RecordExpiry;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounters;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.replica.state.SilentHomes;
+import io.rollcall.replication.replica.state.VisibilityScan;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time; its
+ * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the
+ * {@code PeerReplicator} does.
+ *
+ * <p>This class is a facade that wires the parts and guards them by one lock. The lock determines the order of this
+ * node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home, and
+ * reads of listed instances, take no lock. Any thread may call any method.
+ */
+public final class Replica {
+    /** A longer time between two ticks means that the process was paused. */
+    private static final Duration LONGEST_TICK = Duration.ofMillis(1_500);
+
+    private final ReplicaLock lock = new ReplicaLock();
+    private final ReplicationCounters counters = new ReplicationCounters();
+    private final InstanceEvents events = new InstanceEvents();
+    private final ActiveClock clock;
+    private final RecordTable table;
+    private final LiveInstances live;
+    private final VisibilityScan visibility;
+    private final RecordExpiry expiry;
+    private final RecordWriter writer;
+    private final NodeIdentity identity;
+    private final ClusterStatus cluster;
+    private final ClientChangeNotifier notifier = new ClientChangeNotifier();
+    private final TakeoverRules forwarding;
+    private final Renewals renewals;
+    private final ClientOperations clients;
+    private final Notes notes;
+    private final EurekaReconciliation eureka;
+    private final LeaseReport leaseReport;
+    private final LockedReplica snapshot;
+    private final ReplicationProtocol protocol;
+    private final SelfPreservation preservation;
+    private final Coverage coverage;
+    private final Shortfall shortfall;
+    private final Parts parts;
+    private volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
+
+    /** Creates a replica for a node that has no persistent entries. */
+    public Replica(
+            NodeId self,
+            ReplicaSettings settings,
+            InstantSource wall,
+            LongSupplier nanos,
+            DigestKey digestKey,
+            ChangeListener listener) {
+        this(self, settings, wall, nanos, digestKey, listener, PersistentKeys.NONE);
+    }
+
+    /**
+     * @param wall for timestamps that people and other nodes read; never for measuring durations
+     * @param nanos a monotonic clock
+     * @param digestKey a random key; the nodes of a cluster agree on one of their keys
+     */
+    public Replica(
+            NodeId self,
+            ReplicaSettings settings,
+            InstantSource wall,
+            LongSupplier nanos,
+            DigestKey digestKey,
+            ChangeListener listener,
+            PersistentKeys persistent) {
+        clock = new ActiveClock(nanos, LONGEST_TICK);
+        live = new LiveInstances(listener);
+        HomeCounts homes = new HomeCounts();
+        DigestTable digest = new DigestTable(digestKey);
+        table = new RecordTable(self, digest, homes, Notes.observer(live, persistent), events);
+        LeaseBook leases = new LeaseBook(settings.longestLease(), settings.eurekaDoubleLease());
+        ReplicaState state = new ReplicaState(
+                settings, clock, wall, counters, persistent, table, digest, homes, live, leases, new Vouches(), events);
+
+        SilentHomes silentHomes = new SilentHomes(state);
+        visibility = new VisibilityScan(state, silentHomes);
+        expiry = new RecordExpiry(state);
+        InstancePublisher publisher =
+                new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
+        writer = new RecordWriter(state, publisher);
+        leaseReport = new LeaseReport(state);
+
+        // Other nodes
+        shortfall = new Shortfall(table, () -> admission);
+        coverage = new Coverage(state, writer);
+        identity = new NodeIdentity(state, publisher, writer, coverage);
+        cluster = new ClusterStatus(state, silentHomes, coverage, identity);
+        RecordMerger merger = new RecordMerger(state, publisher, writer, coverage, identity);
+        forwarding = new TakeoverRules(state, publisher, writer, silentHomes, cluster, identity, merger);
+        snapshot = new LockedReplica(state, coverage);
+        Evictor evictor = new Evictor(leases, settings.selfPreservation(), forwarding::isClientWaiting);
+        ReplacementClaims claims = new ReplacementClaims(state, cluster);
+        HeldInstances held = new HeldInstances(state, writer, evictor, claims);
+        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
+        PeerStreams streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
+        parts = new Parts(lock, state, silentHomes, coverage, identity, merger, streams);
+        protocol = new ReplicationProtocol(
+                lock, table, writer, identity, cluster, silentHomes, preservation, claims, forwarding, streams);
+
+        // Requests of clients
+        renewals = new Renewals(state, writer, identity, forwarding, notifier);
+        clients = new ClientOperations(
+                state, publisher, writer, identity, cluster, renewals, notifier, new IgnoredAddresses(state));
+        notes = new Notes(state, publisher, writer, identity);
+        eureka = new EurekaReconciliation(state, writer, identity, clients);
+    }
+
+    /** Sets the limits for all later changes. */
+    public void limitBy(GrowthLimits limits) {
+        admission = limits;
+    }
+
+    // Requests of clients
+
+    /**
+     * Registers an instance, or updates its statement. A registration with an older lastDirtyTimestamp only renews the
+     * lease: the client's clock was set back, or the request was late.
+     *
+     * @throws RegistryFullException if the {@link GrowthLimits} refuses it
+     * @throws io.rollcall.client.model.InvalidInstanceException if the statement is too large for peers
+     */
+    public RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin) {
+        return register(incoming, origin, admission);
+    }
+
+    /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
+    public RequestOutcome registerReleased(RegisteredInstance released) {
+        return register(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED);
+    }
+
+    private RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits) {
+        // Encoded and hashed before the lock is taken, so that other threads wait less.
+        EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
+        return process(() -> clients.register(arriving, incoming, origin, limits));
+    }
+
+    /**
+     * Renews the lease of an instance. At its home, this changes a single number. Any other node forwards the renewal
+     * to the home, or becomes the home itself.
+     *
+     * @param dirty the lastDirtyTimestamp that the sender knows, if it sent one
+     * @param claimed the override that a Eureka peer has, null if none
+     * @return not found if there is no such instance, if the sender's statement is newer than the held one (it must
+     *     register again), or if the status is UNKNOWN (its override was removed, and only the instance knows its
+     *     present status); not ready if this node cannot know yet
+     */
+    public RequestOutcome renew(
+            InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
+        RequestOutcome atHome = renewals.tryRenewAtHome(key, dirty, origin);
+        return atHome != null ? atHome : process(() -> renewals.renew(key, dirty, claimed, origin));
+    }
+
+    /**
+     * Renews a client's lease without the lock if this node is the home and the client sends nothing new. Otherwise
+     * returns false, and {@link #renew} must process the request.
+     */
+    public boolean tryRenewAtHome(InstanceKey key, OptionalLong dirty) {
+        return renewals.tryRenewAtHome(key, dirty, RequestOrigin.CLIENT) != null;
+    }
+
+    /**
+     * Removes an instance and its override. A Eureka server's cancel has no timestamp and may arrive late, so it only
+     * ends the lease, as an eviction does: a node that heard the instance refutes it until the cancel arrives there as
+     * well.
+     */
+    public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
+        return process(() -> clients.cancel(key, origin));
+    }
+
+    /**
+     * Sets an operator's override, unless the instance already has that status. {@code dirty} raises the statement's
+     * lastDirtyTimestamp. If a Eureka peer sends an older one, a DOWN that the instance has reported since stays.
+     */
+    public RequestOutcome setStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
+        return process(() -> clients.setStatus(key, value, dirty, origin));
+    }
+
+    /** Removes an operator's override. After UNKNOWN as new status, the instance must register again. */
+    public RequestOutcome clearStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
+        return process(() -> clients.clearStatus(key, value, dirty, origin));
+    }
+
+    /** Adds metadata to an instance. It stays until the instance registers with other metadata. Throws as {@link #register} does. */
+    public RequestOutcome putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
+        return process(() -> clients.putMetadata(key, pairs, origin, admission));
+    }
+
+    /** Processes a request unless this node is fenced. */
+    private RequestOutcome process(Supplier<RequestOutcome> request) {
+        return lock.call(() -> {
+            String reason = identity.fenced();
+            return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
+        });
+    }
+
+    /**
+     * Sets the listener for the requests of this node's own clients. It is called for writes in their order, before the
+     * operation returns, and for renewals on any thread. It must return quickly.
+     */
+    public void onClientChange(@Nullable Consumer<ClientChange> listener) {
+        notifier.setListener(listener);
+    }
+
+    /** Sets the listener for what happens to single instances, whoever causes it. */
+    public void onInstanceEvent(InstanceEventListener listener) {
+        lock.run(() -> events.setListener(listener));
+    }
+
+    // Keys with a persistent entry
+
+    /**
+     * Removes an instance and its override because a persistent entry has taken its key, wherever its home is. No node
+     * refutes this, but a later registration is newer. Several nodes may do it at once. Eureka servers are not
+     * notified. Returns whether there was an instance and this node takes writes.
+     */
+    public boolean supersede(InstanceKey key) {
+        return lock.call(() -> notes.supersede(key));
+    }
+
+    /**
+     * Sets the status that a health check found for a persistent key, or removes it if null. A note is replicated like
+     * an override. Nothing is written if the key is not persistent; an operator's override stays.
+     */
+    public void note(InstanceKey key, @Nullable InstanceStatus status) {
+        lock.run(() -> notes.note(key, status));
+    }
+
+    /** Returns the note of a persistent key, or the override of any other key; null if there is none. Takes no lock. */
+    public @Nullable InstanceStatus noted(InstanceKey key) {
+        return table.overrideStatus(key);
+    }
+
+    // Instances of Eureka servers
+
+    /** Adopts a Eureka server's copy of an instance that is live here, if it is newer, and returns whether it was. */
+    public boolean adoptNewer(RegisteredInstance theirs) {
+        return lock.call(() -> eureka.adoptNewer(theirs, admission));
+    }
+
+    /**
+     * Compares an instance from a Eureka server's answer with this replica. Such an answer may be half a minute old:
+     * only newer content counts. Persistent keys are ignored.
+     */
+    public EurekaComparison compare(RegisteredInstance theirs) {
+        return lock.call(() -> eureka.compare(theirs));
+    }
+
+    // Time
+
+    /** Does what is due; call it several times a second. Returns how long the process was paused since, or zero. */
+    public Duration tick() {
+        return lock.call(() -> {
+            Duration paused = clock.tick();
+            // After a pause, the renewals that have been waiting are processed first.
+            if (paused.isZero() && identity.fenced() == null) {
+                removeExpired();
+            }
+            return paused;
+        });
+    }
+
+    private void removeExpired() {
+        preservation.evict();
+        visibility.tick();
+        preservation.removeOrphans();
+        expiry.takeLeftOverrides().forEach(writer::withdrawOverride);
+        expiry.collectTombstones(admission.longTombstoneBytes());
+        coverage.tick();
+        forwarding.tick();
+        cluster.tick();
+        identity.tick();
+    }
+
+    /** Releases everything that self-preservation holds; the next tick removes or hides it. */
+    public void releaseProtection() {
+        lock.run(() -> preservation.release());
+    }
+
+    /** Releases the instances of one home that self-preservation protects from removal. */
+    public void releaseProtection(NodeId home) {
+        lock.run(() -> preservation.release(home));
+    }
+
+    /** The instances that stay listed although their leases have expired. Takes no lock. */
+    public Protection protection() {
+        return preservation.report();
+    }
+
+    // Reads
+
+    /** Returns the instance as this node lists it, or null. Takes no lock. */
+    public @Nullable LiveInstance get(InstanceKey key) {
+        return live.listed(key);
+    }
+
+    /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */
+    public boolean has(InstanceKey key) {
+        return table.live(key) != null;
+    }
+
+    public int size() {
+        return live.allListed().size();
+    }
+
+    /** The estimated heap of all instances, overrides and tombstones. Takes no lock. */
+    public long bytes() {
+        return table.bytes() + expiry.bytes();
+    }
+
+    public ReplicationProtocol protocol() {
+        return protocol;
+    }
+
+    /** The parts on which pulls and digest rounds work, under {@code lock}. Only for this module. */
+    public record Parts(
+            ReplicaLock lock,
+            ReplicaState state,
+            SilentHomes silentHomes,
+            Coverage coverage,
+            NodeIdentity identity,
+            RecordMerger merger,
+            PeerStreams streams) {}
+
+    public Parts parts() {
+        return parts;
+    }
+
+    public LeaseReport leases() {
+        return leaseReport;
+    }
+
+    public NodeId self() {
+        return table.self();
+    }
+
+    /** Runs {@code reader} under the lock, so that nothing changes meanwhile. It must return quickly. */
+    public void readLocked(Consumer<LockedReplica> reader) {
+        lock.run(() -> reader.accept(snapshot));
+    }
+
+    public ReplicationCounters counters() {
+        return counters;
+    }
+
+    /** Returns every known node as this one sees it, without former incarnations. */
+    public List<KnownNode> nodes() {
+        return lock.call(() -> cluster.nodes(preservation.homes()));
+    }
+
+    // State of this node in the cluster
+
+    /** The records of peers that this node lacks because its heap is too small. */
+    public Shortfall shortfall() {
+        return shortfall;
+    }
+
+    /** Whether this node has completed its first sync, or needs none. */
+    public boolean isSynced() {
+        return identity.isSynced();
+    }
+
+    /** Records that the first sync begins, or that it has ended. */
+    public void synced(boolean ended) {
+        lock.run(() -> identity.setSynced(ended));
+    }
+
+    /** Returns why this node takes no writes: another process has its name. Empty if it does. */
+    public Optional<String> fenced() {
+        return Optional.ofNullable(identity.fenced());
+    }
+}

@@ -1,0 +1,112 @@
+package io.rollcall.replication.replica.cluster;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Arrival;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.record.Version;
+import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Merges records of other nodes by the same rules, whether a push, pull, renewal or digest round brought them. */
+public record RecordMerger(
+        ReplicaState state,
+        InstancePublisher publisher,
+        RecordWriter writer,
+        Coverage coverage,
+        NodeIdentity identity) {
+    private static final Logger log = LoggerFactory.getLogger(RecordMerger.class);
+
+    /** Merges a record if it is newer than the one held. A live record that was deleted here is refused. */
+    public void merge(RegistryRecord arriving) {
+        InstanceKey key = arriving.key();
+        Dot dot = arriving.dot();
+        identity.reported(dot.writer(), dot.seq(), 0);
+        if (Coverage.isDeleted(arriving, state.table().counterpart(arriving)) && coverage.covers(key, dot)) {
+            state.count(ReplicationCounter.REFUSED_DELETED);
+            return;
+        }
+        LiveInstance before = state.live().get(key);
+        // The first sync also brings instances that registered long ago.
+        boolean first = before == null && identity.isSynced() && state.table().instance(key) == null;
+        if (!state.table().merge(arriving)) {
+            return;
+        }
+        if (!(arriving instanceof InstanceRecord instance)) {
+            publisher.stored(arriving);
+            publisher.overrideChanged(key);
+        } else if (!instance.isLive()) {
+            removed(instance, before);
+        } else if (before == null
+                && state.table().isHome(instance)
+                && !dot.writer().equals(state.table().self())) {
+            // An operator's write at a node that lacked the tombstone: the home removes it again.
+            writer.remove(instance, TombstoneReason.EVICT);
+        } else {
+            Lease lease = publisher.continueLease(instance, instance.requireEncoded(), before);
+            if (first) {
+                lease.setArrival(new Arrival(state.now()));
+            }
+            publisher.publish(key, lease, state.live().nextAction(key));
+        }
+    }
+
+    private void removed(InstanceRecord tombstone, @Nullable LiveInstance before) {
+        if (before != null && tombstone.isRefutable() && !state.leases().expire(before.lease(), state.now())) {
+            refute(tombstone.version(), before);
+        } else {
+            publisher.stored(tombstone);
+            publisher.remove(tombstone.key());
+        }
+    }
+
+    /** Answers the removal of an instance that renewed here within its lease by a live record of the next epoch. */
+    private void refute(Version removed, LiveInstance instance) {
+        state.count(ReplicationCounter.REFUTED, instance.key());
+        log.info("{} was removed by another node but still renews here, so it stays", instance.key());
+        EncodedInstance encoded = instance.encoded();
+        Version version = removed.movedTo(state.table().self()).alive(encoded.contentHash());
+        writer.writeLive(instance.key(), version, encoded, instance.lease(), ActionType.MODIFIED);
+    }
+
+    /** Removes a live record that a peer covers but does not have, because it was deleted there. */
+    public void drop(RegistryRecord held) {
+        InstanceKey key = held.key();
+        LiveInstance before = state.live().get(key);
+        if (held instanceof InstanceRecord instance) {
+            if (before != null && isRenewedSinceRemoval(before.lease())) {
+                refute(instance.version(), before);
+                return;
+            }
+            state.table().remove(held);
+            publisher.remove(key);
+        } else {
+            state.table().remove(held);
+            publisher.overrideChanged(key);
+        }
+        state.live().countUnnamedChange(state.now());
+        state.count(ReplicationCounter.DROPPED_ABSENT);
+    }
+
+    /**
+     * Whether a lease was renewed here after a removal whose tombstone is gone. A long lease may still run although
+     * its last renewal preceded a cancel.
+     */
+    private boolean isRenewedSinceRemoval(Lease lease) {
+        long now = state.now();
+        return now - state.leases().lastRenewal(lease)
+                        < state.settings().tombstoneTtl().toNanos()
+                && !state.leases().expire(lease, now);
+    }
+}

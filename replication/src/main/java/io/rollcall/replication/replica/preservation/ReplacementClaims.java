@@ -1,0 +1,154 @@
+package io.rollcall.replication.replica.preservation;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.lease.Arrival;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.wire.PeerAnswer.Verdicts;
+import io.rollcall.replication.wire.PeerAnswer.Verdicts.Verdict;
+import io.rollcall.replication.wire.PeerRequest.Claims;
+import io.rollcall.replication.wire.PeerRequest.Claims.Claim;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the home of an instance whether it renews and counts as a replacement, and answers such claims. A vouch does not
+ * tell: it also covers the instances that the home holds. Guarded by the {@code Replica}'s lock.
+ */
+public final class ReplacementClaims {
+    private static final int MAX_BATCH = 2_000;
+
+    /** Bounds of the time after which an unproven instance is claimed again. */
+    private static final Duration SHORTEST_RETRY = Duration.ofMillis(400);
+
+    private static final Duration LONGEST_RETRY = Duration.ofMinutes(1);
+
+    private final ReplicaState state;
+    private final ClusterStatus cluster;
+    private BiConsumer<NodeId, Claims> sender = (home, claims) -> ended(home, claims, null);
+
+    /** The claims of the present round, by home. */
+    private final TreeMap<NodeId, List<Claim>> unsent = new TreeMap<>();
+
+    /** Homes with a request in flight. Each has at most one. */
+    private final Set<NodeId> asked = new HashSet<>();
+
+    /** Verdicts that arrived since the last round. They count for one round only. */
+    private final Map<Asked, Verdict> answered = new HashMap<>();
+
+    private final Map<InstanceKey, Long> retryAt = new HashMap<>();
+
+    private record Asked(InstanceKey key, boolean asReplacement) {
+        Asked(Claim claim) {
+            this(claim.key(), !claim.within().isZero());
+        }
+    }
+
+    public ReplacementClaims(ReplicaState state, ClusterStatus cluster) {
+        this.state = state;
+        this.cluster = cluster;
+    }
+
+    // At the node that holds instances
+
+    public void onClaims(BiConsumer<NodeId, Claims> newSender) {
+        sender = newSender;
+    }
+
+    /** Returns the verdict on a listed instance. If it is null, the home is asked, and a later round has the verdict. */
+    @Nullable
+    Verdict ask(Claim claim) {
+        NodeId home = state.table().requireInstance(claim.key()).version().home();
+        if (home.equals(state.table().self())) {
+            return judge(home, claim);
+        }
+        Verdict verdict = answered.get(new Asked(claim));
+        if (verdict != null) {
+            return verdict;
+        }
+        if (retryAt.containsKey(claim.key()) || !cluster.isAlive(home)) {
+            return Verdict.UNPROVEN;
+        }
+        List<Claim> batch = unsent.computeIfAbsent(home, first -> new ArrayList<>());
+        if (batch.size() < MAX_BATCH) {
+            batch.add(claim);
+        }
+        return null;
+    }
+
+    /** Sends the claims of this round, and forgets its verdicts. */
+    void endRound() {
+        long now = state.now();
+        answered.clear();
+        retryAt.values().removeIf(at -> at <= now);
+        unsent.forEach((home, claims) -> {
+            if (asked.add(home)) {
+                sender.accept(home, new Claims(claims));
+            }
+        });
+        unsent.clear();
+    }
+
+    public void ended(NodeId home, Claims claims, @Nullable Verdicts answer) {
+        asked.remove(home);
+        List<Verdict> verdicts = answer == null ? List.of() : answer.verdicts();
+        for (int i = 0; i < claims.claims().size(); i++) {
+            Claim claim = claims.claims().get(i);
+            Verdict verdict = verdicts.size() == claims.claims().size() ? verdicts.get(i) : Verdict.UNPROVEN;
+            if (verdict == Verdict.UNPROVEN) {
+                retryLater(claim.key());
+            } else {
+                answered.put(new Asked(claim), verdict);
+            }
+        }
+    }
+
+    /** The longer an instance is overdue with its proof, the longer it leaves its turn to others. */
+    private void retryLater(InstanceKey key) {
+        LiveInstance instance = state.live().listed(key);
+        if (instance != null) {
+            long now = state.now();
+            long overdue = now
+                    - instance.lease().arrivedAt()
+                    - instance.lease().duration().toNanos();
+            retryAt.put(key, now + Math.max(SHORTEST_RETRY.toNanos(), Math.min(overdue / 4, LONGEST_RETRY.toNanos())));
+        }
+    }
+
+    // At the home
+
+    public Verdicts judge(NodeId claimant, Claims claims) {
+        return new Verdicts(
+                claims.claims().stream().map(claim -> judge(claimant, claim)).toList());
+    }
+
+    private Verdict judge(NodeId claimant, Claim claim) {
+        LiveInstance instance = state.live().listed(claim.key());
+        if (instance == null || instance.status() != InstanceStatus.UP || !hasRenewedForALease(instance.lease())) {
+            return Verdict.UNPROVEN;
+        }
+        Arrival arrival = instance.lease().arrival();
+        return arrival != null && state.now() - arrival.at() <= claim.within().toNanos() && arrival.grantTo(claimant)
+                ? Verdict.GRANTED
+                : Verdict.REFUSED;
+    }
+
+    private boolean hasRenewedForALease(Lease lease) {
+        long renewed = state.leases().lastRenewal(lease);
+        return lease.isHome()
+                && renewed - lease.arrivedAt() >= lease.duration().toNanos()
+                && state.now() - renewed <= lease.renewalWithinNanos();
+    }
+}

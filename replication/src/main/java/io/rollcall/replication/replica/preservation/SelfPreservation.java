@@ -1,0 +1,166 @@
+package io.rollcall.replication.replica.preservation;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.HoldLog;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RecordTable;
+import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.state.LiveInstances;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.SilentHomes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Removes instances whose client or home is gone, unless too many would go at once: then the network has probably
+ * failed. At their home, {@link Evictor} decides by their leases, and {@link HeldInstances} evicts the held ones that
+ * were replaced. Instances of other homes become orphans if they were hidden for {@code ReplicaSettings.orphanTtl},
+ * because their home fell silent and no other node took them over; every node that holds them removes them. Guarded by
+ * the {@code Replica}'s lock, except where stated.
+ */
+public final class SelfPreservation {
+    private static final Duration WINDOW = Duration.ofSeconds(60);
+    private static final Duration ORPHAN_INTERVAL = Duration.ofSeconds(1);
+
+    private final ReplicaState state;
+    private final RecordTable table;
+    private final RecordWriter writer;
+    private final SilentHomes silentHomes;
+    private final ClusterStatus cluster;
+    private final Evictor evictor;
+    private final HeldInstances held;
+    private final HoldLog holdLog = new HoldLog();
+
+    /** How many instances a home had when it fell silent. */
+    private final Map<NodeId, Integer> vouchedFor = new HashMap<>();
+
+    /** For each silent home, when its last orphans were removed. */
+    private final TreeMap<NodeId, List<Long>> removedAt = new TreeMap<>();
+
+    /** Homes whose orphans are held back. */
+    private final TreeSet<NodeId> preserved = new TreeSet<>();
+    /** Homes whose instances are gone, as an operator has confirmed. */
+    private final TreeSet<NodeId> released = new TreeSet<>();
+
+    private long lastTick;
+
+    public SelfPreservation(
+            ReplicaState state,
+            RecordWriter writer,
+            SilentHomes silentHomes,
+            ClusterStatus cluster,
+            Evictor evictor,
+            HeldInstances held) {
+        this.state = state;
+        this.writer = writer;
+        this.silentHomes = silentHomes;
+        this.cluster = cluster;
+        this.evictor = evictor;
+        this.held = held;
+        this.table = state.table();
+    }
+
+    public void evict() {
+        boolean active = evictor.protection().active();
+        List<InstanceKey> expired = evictor.tick(state.now(), state.wallMillis());
+        expired.forEach(held::evict);
+        holdLog.removed(0, 0, expired.size());
+        holdLog.update(evictor.protection(), state.now());
+        if (!active && evictor.protection().active()) {
+            state.count(ReplicationCounter.SELF_PRESERVATION);
+        }
+        HeldInstances.Removed removed = held.tick();
+        holdLog.removed(removed.replaced(), removed.timedOut(), 0);
+    }
+
+    public void release() {
+        evictor.release();
+        released.addAll(preserved);
+        silentHomes.release();
+    }
+
+    public void release(NodeId home) {
+        if (home.equals(table.self())) {
+            evictor.release();
+        } else {
+            released.add(home);
+        }
+    }
+
+    public Protection report() {
+        return evictor.protection().and(silentHomes.report());
+    }
+
+    /** Homes whose instances this node holds. */
+    public Set<NodeId> homes() {
+        TreeSet<NodeId> homes = new TreeSet<>(preserved);
+        homes.addAll(silentHomes.held());
+        if (evictor.protection().active()) {
+            homes.add(table.self());
+        }
+        return homes;
+    }
+
+    public void removeOrphans() {
+        long now = state.now();
+        if (now - lastTick < ORPHAN_INTERVAL.toNanos()) {
+            return;
+        }
+        lastTick = now;
+        countSilent();
+        preserved.clear();
+        long due = now - state.settings().orphanTtl().toNanos();
+        // In the order in which they were hidden.
+        TreeMap<NodeId, List<LiveInstances.Hidden>> dueSoon = state.live().allHidden().values().stream()
+                .takeWhile(hidden -> hidden.since() <= due + WINDOW.toNanos())
+                .collect(Collectors.groupingBy(LiveInstances.Hidden::home, TreeMap::new, Collectors.toList()));
+        dueSoon.forEach((home, hidden) -> remove(home, hidden, due, now));
+        released.retainAll(dueSoon.keySet());
+    }
+
+    private void remove(NodeId home, List<LiveInstances.Hidden> hidden, long due, long now) {
+        if (hidden.stream().noneMatch(each -> each.since() <= due) || cluster.isPreservedElsewhere(home)) {
+            return;
+        }
+        List<Long> removed = removedAt.computeIfAbsent(home, first -> new ArrayList<>());
+        removed.removeIf(at -> at < now - WINDOW.toNanos());
+        int all = hidden.size() + removed.size();
+        if (state.settings().selfPreservation()
+                && !released.contains(home)
+                && Evictor.isTooMany(all, Math.max(vouchedFor.getOrDefault(home, 0), all))) {
+            preserved.add(home);
+            state.count(ReplicationCounter.ORPHANS_PRESERVED);
+            return;
+        }
+        for (LiveInstances.Hidden each : hidden) {
+            InstanceRecord record = table.live(each.instance().key());
+            if (each.since() <= due && record != null) {
+                removed.add(now);
+                state.count(ReplicationCounter.ORPHANED);
+                writer.remove(record, TombstoneReason.ORPHAN);
+            }
+        }
+    }
+
+    /** Records once, for each home that falls silent, how many instances it has. */
+    private void countSilent() {
+        Set<NodeId> silent = new TreeSet<>(
+                state.vouches().silent(state.now(), state.settings().homeDeadAfter()));
+        vouchedFor.keySet().retainAll(silent);
+        removedAt.keySet().retainAll(silent);
+        silent.forEach(home -> vouchedFor.computeIfAbsent(home, state.homes()::of));
+    }
+}

@@ -1,0 +1,66 @@
+package io.rollcall.replication.replica.request;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.replica.cluster.NodeIdentity;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.RequestOrigin;
+
+/** Compares the replica with the instances of Eureka servers. */
+public record EurekaReconciliation(
+        ReplicaState state, RecordWriter writer, NodeIdentity identity, ClientOperations clients) {
+    public boolean adoptNewer(RegisteredInstance theirs, GrowthLimits admission) {
+        InstanceKey key = theirs.key();
+        LiveInstance held = state.live().get(key);
+        if (held == null
+                || identity.fenced() != null
+                || DirtyCheck.of(
+                                theirs.instance().lastDirtyTimestamp(),
+                                held.encoded().lastDirtyTimestamp())
+                        != DirtyCheck.NEWER_404) {
+            return false;
+        }
+        EncodedInstance encoded = EncodedInstance.of(theirs.instance());
+        try {
+            ClientOperations.admit(key, encoded, state.table().instance(key), RequestOrigin.EUREKA_PEER, admission);
+        } catch (RegistryFullException | InvalidInstanceException refused) {
+            return false;
+        }
+        InstanceStatus claimed = theirs.registration().overriddenStatus();
+        if (claimed != InstanceStatus.UNKNOWN && claimed != state.table().overrideStatus(key)) {
+            writer.writeOverride(key, claimed);
+        }
+        clients.register(encoded, theirs, RequestOrigin.EUREKA_PEER, GrowthLimits.UNLIMITED);
+        return true;
+    }
+
+    public EurekaComparison compare(RegisteredInstance theirs) {
+        InstanceKey key = theirs.key();
+        if (state.persistent().isPersistent(key)) {
+            return EurekaComparison.AGREED;
+        }
+        InstanceRecord record = state.table().instance(key);
+        long dirty = theirs.instance().lastDirtyTimestamp();
+        if (record == null || DirtyCheck.of(dirty, record.version().dirty()) == DirtyCheck.NEWER_404) {
+            return EurekaComparison.LACKED_HERE;
+        }
+        if (!record.isLive()) {
+            return record.version().cancelled() ? EurekaComparison.CANCELLED_HERE : EurekaComparison.AGREED;
+        }
+        LiveInstance held = state.live().get(key);
+        boolean same = held != null
+                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
+                && held.status() == theirs.instance().status()
+                && held.overriddenStatus() == theirs.registration().overriddenStatus();
+        return same ? EurekaComparison.AGREED : EurekaComparison.OTHER_HERE;
+    }
+}

@@ -1,0 +1,120 @@
+package io.rollcall.replication.replica.request;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.replica.cluster.NodeIdentity;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Renews the leases of instances whose renewals arrive at this node, from clients or through Eureka servers. */
+public record Renewals(
+        ReplicaState state,
+        RecordWriter writer,
+        NodeIdentity identity,
+        TakeoverRules forwarding,
+        ClientChangeNotifier notifier) {
+    private static final RequestOutcome.NotReady SYNCING =
+            new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
+
+    /** Renews a lease without the lock. Returns null if that is not possible. */
+    public @Nullable RequestOutcome tryRenewAtHome(InstanceKey key, OptionalLong dirty, RequestOrigin origin) {
+        LiveInstance held = state.live().listed(key);
+        if (held == null
+                || !held.lease().isHome()
+                || held.status() == InstanceStatus.UNKNOWN
+                || check(dirty, held) == DirtyCheck.NEWER_404
+                || identity.fenced() != null
+                || !renewLease(held.lease(), origin)
+                // The home may have changed since the first check. The new one must then receive this renewal.
+                || !held.lease().isHome()) {
+            return null;
+        }
+        state.count(ReplicationCounter.RENEWED_HOME);
+        return renewed(held, dirty, origin);
+    }
+
+    public RequestOutcome renew(
+            InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
+        LiveInstance before = state.live().get(key);
+        if (before == null) {
+            return identity.isSynced() ? RequestOutcome.NOT_FOUND : SYNCING;
+        }
+        boolean isHome = before.lease().isHome();
+        if (before.status() == InstanceStatus.UNKNOWN || !renew(before, origin)) {
+            return RequestOutcome.NOT_FOUND;
+        }
+        state.count(isHome ? ReplicationCounter.RENEWED_HOME : ReplicationCounter.RENEWED_FORWARDED);
+        // The renewal may have made this node the home.
+        LiveInstance held = state.live().require(key);
+        if (origin == RequestOrigin.EUREKA_PEER
+                && check(dirty, held) == DirtyCheck.NEWER_404
+                && claimed != null
+                && claimed != InstanceStatus.UNKNOWN) {
+            adoptOverride(held, claimed);
+        }
+        return renewed(held, dirty, origin);
+    }
+
+    private static DirtyCheck check(OptionalLong dirty, LiveInstance held) {
+        return DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp());
+    }
+
+    /** The lease is renewed whatever the timestamps are, because any renewal proves that the instance is alive. */
+    private RequestOutcome renewed(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
+        notifier.changed(ClientChange.Kind.RENEWED, held, origin);
+        return switch (check(dirty, held)) {
+            case SAME -> RequestOutcome.DONE;
+            case NEWER_404 -> RequestOutcome.NOT_FOUND;
+            // A client never receives a conflict, because it could only switch to another server.
+            case OLDER_409 ->
+                origin == RequestOrigin.EUREKA_PEER ? new RequestOutcome.Conflict(held) : RequestOutcome.DONE;
+        };
+    }
+
+    private void adoptOverride(LiveInstance held, InstanceStatus claimed) {
+        if (state.table().overrideStatus(held.key()) != claimed) {
+            writer.writeOverride(held.key(), claimed);
+            InstanceStatus now = held.status();
+            writer.changeStatus(held, now.yieldsToOverride() ? held.encoded().status() : now, OptionalLong.empty());
+        }
+    }
+
+    /** Renews a live instance here and at its home, or takes it over. Returns false if the lease has ended. */
+    boolean renew(LiveInstance held, RequestOrigin origin) {
+        if (!renewLease(held.lease(), origin)) {
+            return false;
+        }
+        InstanceRecord record = state.table().requireInstance(held.key());
+        if (!state.table().isHome(record)) {
+            forwarding.renewed(record, held.lease(), origin);
+        }
+        return true;
+    }
+
+    private boolean renewLease(Lease lease, RequestOrigin origin) {
+        long before = lease.renewedAt();
+        long now = state.now();
+        if (!state.leases().renew(lease, now)) {
+            return false;
+        }
+        recordSender(lease, before, now, origin);
+        return true;
+    }
+
+    /** Records whether a request came directly or through a Eureka server. */
+    static void recordSender(Lease lease, long before, long now, RequestOrigin origin) {
+        if (origin == RequestOrigin.EUREKA_PEER) {
+            lease.forwardedByEurekaPeer(before);
+        } else {
+            lease.receivedDirectly(now);
+        }
+    }
+}

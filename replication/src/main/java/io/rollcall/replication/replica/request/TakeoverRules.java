@@ -1,0 +1,165 @@
+package io.rollcall.replication.replica.request;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.cluster.NodeIdentity;
+import io.rollcall.replication.replica.cluster.RecordMerger;
+import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.state.SilentHomes;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.Silence;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Decides about renewals that do not arrive at the home of their instance. The node that receives one forwards it to the
+ * home, or becomes the home itself; the home renews the lease.
+ */
+public final class TakeoverRules {
+    private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
+
+    private final ReplicaState state;
+    private final InstancePublisher publisher;
+    private final RecordWriter writer;
+    private final SilentHomes silentHomes;
+    private final ClusterStatus cluster;
+    private final NodeIdentity identity;
+    private final RecordMerger merger;
+    private final HomeMigration migration = new HomeMigration();
+    private Consumer<InstanceRecord> forwarder =
+            record -> takeOver(record.key(), ReplicationCounter.TAKEOVER_UNANSWERED);
+
+    /** For instances whose home is this node, which other node forwarded the last renewal. */
+    private final Map<InstanceKey, Forwarded> lastForwarded = new HashMap<>();
+
+    private long lastCleanup;
+
+    private record Forwarded(NodeId by, long at) {}
+
+    public TakeoverRules(
+            ReplicaState state,
+            InstancePublisher publisher,
+            RecordWriter writer,
+            SilentHomes silentHomes,
+            ClusterStatus cluster,
+            NodeIdentity identity,
+            RecordMerger merger) {
+        this.state = state;
+        this.publisher = publisher;
+        this.writer = writer;
+        this.silentHomes = silentHomes;
+        this.cluster = cluster;
+        this.identity = identity;
+        this.merger = merger;
+    }
+
+    // At the node that receives a renewal
+
+    public void onForward(Consumer<InstanceRecord> newForwarder) {
+        forwarder = newForwarder;
+    }
+
+    /** Processes a renewal that this node has just recorded in {@code lease}. */
+    void renewed(InstanceRecord record, Lease lease, RequestOrigin origin) {
+        NodeId home = record.version().home();
+        boolean fromClient = origin == RequestOrigin.CLIENT;
+        if (cluster.isFormerIncarnation(home)) {
+            writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_FORMER_LIFE);
+        } else if (!cluster.isAlive(home)) {
+            writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_DEAD);
+        } else if (fromClient && migration.renewed(lease, state.now())) {
+            writer.takeOver(record, lease, ReplicationCounter.TAKEOVER_SETTLED);
+        } else {
+            if (state.live().listed(record.key()) == null) {
+                // The renewal here is enough to list the instance, even without a vouch of its home.
+                publisher.publish(record.key(), lease, ActionType.ADDED);
+            }
+            // Renewals from a Eureka peer are forwarded only twice per lease. The peer sends them to every node, so the
+            // home receives them as well, unless the two have lost contact.
+            if (fromClient || lease.isForwardDue(state.now())) {
+                state.count(ReplicationCounter.FORWARDED);
+                forwarder.accept(record);
+            } else {
+                state.count(ReplicationCounter.HEARD_BESIDE_HOME);
+            }
+        }
+    }
+
+    /** Merges the home's newer copy, and takes the instance over if it still renews here. */
+    public void pullBack(InstanceKey key, InstanceRecord newer) {
+        merger.merge(newer);
+        takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
+    }
+
+    /** Takes an instance over if it still has another home, and has renewed here within its lease. */
+    public void takeOver(InstanceKey key, ReplicationCounter why) {
+        InstanceRecord record = state.table().live(key);
+        LiveInstance instance = state.live().get(key);
+        if (record != null
+                && instance != null
+                && !state.table().isHome(record)
+                && instance.lease().isHeard(state.now())
+                && identity.fenced() == null) {
+            writer.takeOver(record, instance.lease(), why);
+        }
+    }
+
+    // At the home
+
+    public PeerAnswer.Forwarded renew(NodeId sender, PeerRequest.Forward forward) {
+        return new PeerAnswer.Forwarded(forward.renewals().stream()
+                .map(renewal -> renew(sender, forward.home(), renewal))
+                .toList());
+    }
+
+    private PeerAnswer.Forwarded.Result renew(NodeId sender, NodeId home, PeerRequest.Forward.Renewal renewal) {
+        InstanceRecord held = state.table().instance(renewal.key());
+        LiveInstance instance = state.live().get(renewal.key());
+        boolean ours = held != null
+                && home.equals(state.table().self())
+                && state.table().isHome(held)
+                && DirtyCheck.of(renewal.version().dirty(), held.version().dirty()) != DirtyCheck.NEWER_404;
+        if (ours
+                && instance != null
+                && identity.fenced() == null
+                && state.leases().renew(instance.lease(), state.now())) {
+            if (!state.settings().silentHome().isZero()) {
+                lastForwarded.put(
+                        renewal.key(), new Forwarded(sender, instance.lease().renewedAt()));
+            }
+            state.count(ReplicationCounter.RENEWED_BATCH);
+            return new PeerAnswer.Forwarded.Result.Renewed();
+        }
+        return held != null && held.version().compareTo(renewal.version()) > 0
+                ? new PeerAnswer.Forwarded.Result.Conflict(held)
+                : new PeerAnswer.Forwarded.Result.NotFound();
+    }
+
+    /** Whether the client's last renewal came through a node that is silent now. */
+    public boolean isClientWaiting(Lease lease) {
+        Forwarded forwarded = lastForwarded.get(lease.key());
+        return forwarded != null && forwarded.at >= lease.renewedAt() && silentHomes.of(forwarded.by) == Silence.HELD;
+    }
+
+    public void tick() {
+        long now = state.now();
+        migration.tick(now);
+        if (now - lastCleanup > CLEANUP_INTERVAL.toNanos()) {
+            lastCleanup = now;
+            lastForwarded.keySet().removeIf(key -> state.leases().get(key) == null);
+        }
+    }
+}

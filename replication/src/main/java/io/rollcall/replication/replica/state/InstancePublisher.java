@@ -1,0 +1,168 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Arrival;
+import io.rollcall.replication.lease.CutLeases;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Makes leases and live instances consistent with the records. To be called after each change of a record. */
+public record InstancePublisher(
+        ReplicaState state, VisibilityScan visibility, RecordExpiry expiry, CutLeases cutLeases) {
+    /** Updates the lease and the live instance to match the records. */
+    public void publish(InstanceKey key, Lease lease, ActionType action) {
+        InstanceRecord record = state.table().requireInstance(key);
+        LiveInstance before = state.live().get(key);
+        if (before != null && before.lease() != lease) {
+            state.leases().replace(before.lease(), lease);
+        }
+        if (state.table().isHome(record)) {
+            state.leases().adopt(lease);
+        } else {
+            state.leases().release(lease);
+            setOwned(lease, false);
+        }
+        expiry.endRetention(key);
+        LiveInstance now = instance(record, lease, action);
+        NodeId home = record.version().home();
+        if (!state.table().isHome(record) && !visibility.scheduleHiding(home, lease)) {
+            visibility.hide(now, home);
+            if (before == null && state.persistent().isPersistent(key)) {
+                state.persistent().duplicateHidden(key);
+            }
+            return;
+        }
+        LiveInstance listed = state.live().listed(key);
+        if (listed == null || listed.lease() != lease || !listed.isSame(now)) {
+            if (listed == null && before != null) {
+                state.count(ReplicationCounter.SHOWN, key);
+            }
+            state.live().list(now);
+        }
+    }
+
+    private LiveInstance instance(InstanceRecord record, Lease lease, ActionType action) {
+        InstanceStatus override = state.table().overrideStatus(record.key());
+        EncodedInstance encoded = record.requireEncoded();
+        return new LiveInstance(
+                record.key(),
+                encoded,
+                StatusRules.inForce(encoded.status(), override),
+                override == null ? InstanceStatus.UNKNOWN : override,
+                lease,
+                state.wallMillis(),
+                action);
+    }
+
+    /** Starts the retention time of a tombstone or override that was stored. */
+    public void stored(RegistryRecord record) {
+        expiry.stored(record);
+    }
+
+    public void overrideChanged(InstanceKey key) {
+        LiveInstance before = state.live().get(key);
+        if (before != null) {
+            publish(key, before.lease(), ActionType.MODIFIED);
+        }
+    }
+
+    /** Lists the hidden instances that count as alive again, after signs of life of their homes have arrived. */
+    public void listRevived() {
+        visibility.revived().forEach(instance -> publish(instance.key(), instance.lease(), ActionType.ADDED));
+    }
+
+    public void reviewAll() {
+        visibility.scanSoon();
+        listRevived();
+    }
+
+    public void remove(InstanceKey key) {
+        LiveInstance gone = state.live().get(key);
+        state.leases().end(key);
+        if (gone != null) {
+            state.leases().release(gone.lease());
+        }
+        state.live().remove(key, state.wallMillis());
+        expiry.instanceGone(key);
+    }
+
+    // Leases
+
+    /** Returns a lease that starts now, because this node received a registration or a change of metadata. */
+    public Lease startLease(InstanceKey key, EncodedInstance encoded, @Nullable LiveInstance before) {
+        cutLeases.asked(key, encoded.lease());
+        long serviceUp = before == null ? 0 : before.lease().serviceUpAtMillis();
+        long now = state.now();
+        Lease lease = newLease(key, encoded, now, state.wallMillis(), serviceUp);
+        InstanceRecord held = state.table().instance(key);
+        if (held == null) {
+            lease.setArrival(new Arrival(now));
+            setOwned(lease, true);
+        } else if (before != null) {
+            lease.setArrival(before.lease().arrival());
+            if (!before.lease().isHome()) {
+                setOwned(lease, cannotHaveCounted(before.lease(), held));
+            }
+        }
+        return lease;
+    }
+
+    /**
+     * Whether the former home cannot have counted an instance as a replacement yet. A client behind a load balancer
+     * registers at one node while it starts, and at another when it is UP.
+     */
+    private boolean cannotHaveCounted(Lease lease, InstanceRecord held) {
+        // This node may have learned of the registration late, so the time of the record must be recent as well.
+        long ageMillis = Math.max(
+                TimeUnit.NANOSECONDS.toMillis(state.now() - lease.arrivedAt()),
+                state.wallMillis() - held.version().life());
+        return lease.serviceUpAtMillis() == 0 || ageMillis < lease.duration().toMillis() / 2;
+    }
+
+    private static void setOwned(Lease lease, boolean owned) {
+        Arrival arrival = lease.arrival();
+        if (arrival != null) {
+            arrival.setOwned(owned);
+        }
+    }
+
+    /** Returns the lease for a record that was merged or written again: the previous one, if its terms are the same. */
+    public Lease continueLease(InstanceRecord record, EncodedInstance encoded, @Nullable LiveInstance before) {
+        InstanceKey key = record.key();
+        boolean here = state.table().isHome(record);
+        long now = state.now();
+        if (before == null) {
+            // This node's own record, which it had lost and a peer returned: the instance gets one lease to renew.
+            return newLease(key, encoded, here ? now : 0, state.wallMillis(), 0);
+        }
+        Lease lease = before.lease();
+        // Another node made this one the home: the instance gets one lease to renew here.
+        boolean restarts = here && !lease.isHome() && !lease.isHeard(now);
+        boolean firstUp = lease.serviceUpAtMillis() == 0 && isUp(key, encoded);
+        if (!restarts && !firstUp && before.encoded().lease().equals(encoded.lease())) {
+            return lease;
+        }
+        long renewedAt = restarts ? now : lease.renewedAt();
+        Lease next = newLease(key, encoded, renewedAt, lease.registeredAtMillis(), lease.serviceUpAtMillis());
+        next.setArrival(lease.arrival());
+        return next;
+    }
+
+    /** @param serviceUp when the instance was first UP; 0 if it never was before now */
+    private Lease newLease(
+            InstanceKey key, EncodedInstance encoded, long renewedAt, long registeredAt, long serviceUp) {
+        long firstUp = serviceUp == 0 && isUp(key, encoded) ? state.wallMillis() : serviceUp;
+        return state.leases().create(key, encoded.lease(), renewedAt, registeredAt, firstUp);
+    }
+
+    private boolean isUp(InstanceKey key, EncodedInstance encoded) {
+        return StatusRules.inForce(encoded.status(), state.table().overrideStatus(key)) == InstanceStatus.UP;
+    }
+}

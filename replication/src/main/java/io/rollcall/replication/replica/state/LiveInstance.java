@@ -1,0 +1,37 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Lease;
+
+/**
+ * An instance as this node shows it: its statement, its override, and its lease. An entry that is kept elsewhere is
+ * shown in the same form, with a {@link Lease#permanent permanent} lease. Immutable except for the lease, which records
+ * renewals.
+ *
+ * @param status the effective status, including an override
+ * @param overriddenStatus the status that an operator set, UNKNOWN if none
+ * @param lastUpdatedMillis when this node recorded the last change, milliseconds since the epoch
+ * @param action the type of that change
+ */
+public record LiveInstance(
+        InstanceKey key,
+        EncodedInstance encoded,
+        InstanceStatus status,
+        InstanceStatus overriddenStatus,
+        Lease lease,
+        long lastUpdatedMillis,
+        ActionType action) {
+
+    /** Returns this instance as the list of changes shows it after its removal. */
+    public LiveInstance deleted(long nowMillis) {
+        return new LiveInstance(key, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED);
+    }
+
+    /** Whether the two differ at most in the time and type of their last change, and in their lease. */
+    boolean isSame(LiveInstance other) {
+        return status == other.status && overriddenStatus == other.overriddenStatus && encoded.equals(other.encoded);
+    }
+}

@@ -1,0 +1,135 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.NodeId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The live instances: those that this node lists, and those that it hides because their home is silent and no renewal
+ * arrived for one lease. A hidden instance stays in the replica, and is listed again when its home vouches or its client
+ * renews.
+ *
+ * <p>Guarded by the {@code Replica}'s lock; any thread may read the listed instances.
+ */
+public final class LiveInstances {
+    private final ConcurrentHashMap<InstanceKey, LiveInstance> listed = new ConcurrentHashMap<>();
+    /** In the order in which they were hidden. */
+    private final LinkedHashMap<InstanceKey, Hidden> hidden = new LinkedHashMap<>();
+
+    private final HomeCounts hiddenByHome = new HomeCounts();
+    private final ChangeListener listener;
+
+    /** Number and time of changes to the listed instances that no write identifies. Hiding is not included. */
+    private long unnamedChanges;
+
+    private long lastUnnamedAt;
+
+    /** A live instance that is not listed, hidden since a time of the running clock. */
+    public record Hidden(LiveInstance instance, NodeId home, long since) {}
+
+    public LiveInstances(ChangeListener listener) {
+        this.listener = listener;
+    }
+
+    /** Returns the instance if it is listed, otherwise null. Any thread may call this. */
+    public @Nullable LiveInstance listed(InstanceKey key) {
+        return listed.get(key);
+    }
+
+    public @Nullable LiveInstance get(InstanceKey key) {
+        LiveInstance instance = listed.get(key);
+        if (instance != null) {
+            return instance;
+        }
+        Hidden unlisted = hidden.get(key);
+        return unlisted == null ? null : unlisted.instance;
+    }
+
+    public LiveInstance require(InstanceKey key) {
+        LiveInstance instance = get(key);
+        if (instance == null) {
+            throw new IllegalStateException(key + " is not live");
+        }
+        return instance;
+    }
+
+    public Collection<LiveInstance> allListed() {
+        return listed.values();
+    }
+
+    public Map<InstanceKey, Hidden> allHidden() {
+        return hidden;
+    }
+
+    public int hiddenOf(NodeId home) {
+        return hiddenByHome.of(home);
+    }
+
+    public Set<NodeId> hiddenHomes() {
+        return hiddenByHome.all();
+    }
+
+    void list(LiveInstance instance) {
+        removeHidden(instance.key());
+        listed.put(instance.key(), instance);
+        listener.changed(instance);
+    }
+
+    /** Hides an instance, and returns whether it was listed. */
+    boolean hide(LiveInstance instance, NodeId home, long now, long wallMillis) {
+        Hidden before = hidden.get(instance.key());
+        hiddenByHome.add(home);
+        if (before != null) {
+            hiddenByHome.remove(before.home);
+            // The home or the content has changed. The entry keeps its position and time.
+            hidden.put(instance.key(), new Hidden(instance, home, before.since));
+            return false;
+        }
+        hidden.put(instance.key(), new Hidden(instance, home, now));
+        return removeListed(instance.key(), wallMillis);
+    }
+
+    void remove(InstanceKey key, long wallMillis) {
+        removeHidden(key);
+        removeListed(key, wallMillis);
+    }
+
+    private void removeHidden(InstanceKey key) {
+        Hidden before = hidden.remove(key);
+        if (before != null) {
+            hiddenByHome.remove(before.home);
+        }
+    }
+
+    private boolean removeListed(InstanceKey key, long wallMillis) {
+        LiveInstance gone = listed.remove(key);
+        if (gone != null) {
+            listener.changed(gone.deleted(wallMillis));
+        }
+        return gone != null;
+    }
+
+    public ActionType nextAction(InstanceKey key) {
+        return listed.containsKey(key) ? ActionType.MODIFIED : ActionType.ADDED;
+    }
+
+    /** Counts a change to the listed instances that no write identifies, or whose sequence number was lost. */
+    public void countUnnamedChange(long now) {
+        unnamedChanges++;
+        lastUnnamedAt = now;
+    }
+
+    public long unnamedChanges() {
+        return unnamedChanges;
+    }
+
+    public boolean hasUnnamedChangeSince(long time) {
+        return unnamedChanges > 0 && lastUnnamedAt >= time;
+    }
+}

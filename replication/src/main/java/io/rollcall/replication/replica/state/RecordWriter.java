@@ -1,0 +1,188 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.RecordTable;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.record.Version;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Writes this node's own records, each with the next dot, and updates the live instances. */
+public final class RecordWriter {
+    private final ReplicaState state;
+    private final InstancePublisher publisher;
+    private final RecordTable table;
+    private Consumer<OwnWrite> listener = write -> {};
+
+    public RecordWriter(ReplicaState state, InstancePublisher publisher) {
+        this.state = state;
+        this.publisher = publisher;
+        this.table = state.table();
+    }
+
+    public void onWrite(Consumer<OwnWrite> newListener) {
+        listener = newListener;
+    }
+
+    // Instances
+
+    public void writeLive(InstanceKey key, Version version, EncodedInstance encoded, Lease lease, ActionType action) {
+        write(new InstanceRecord(key, version, encoded, null, table.nextDot()));
+        publisher.publish(key, lease, action);
+    }
+
+    /** Writes a changed statement, with a version above that of the held record. */
+    public void writeEncoded(
+            InstanceKey key,
+            EncodedInstance encoded,
+            long dirty,
+            @Nullable InstanceRecord held,
+            NodeId home,
+            Lease lease,
+            ActionType action) {
+        long life = state.wallMillis();
+        long epoch = 0;
+        if (held != null) {
+            Version old = held.version();
+            dirty = Math.max(dirty, old.dirty());
+            life = Math.max(life, old.life() + 1);
+            epoch = old.epoch() + (!old.home().equals(home) || old.dirty() == dirty ? 1 : 0);
+        }
+        Version version = new Version(dirty, life, false, epoch, false, encoded.contentHash(), home);
+        writeLive(key, version, encoded, lease, action);
+    }
+
+    /** Writes a statement again with another status, and with a later timestamp if one is given. */
+    public void changeStatus(LiveInstance held, InstanceStatus status, OptionalLong dirty) {
+        InstanceKey key = held.key();
+        InstanceRecord record = table.requireInstance(key);
+        EncodedInstance encoded = held.encoded().withStatus(status);
+        long versionDirty = record.version().dirty();
+        if (DirtyCheck.of(dirty, encoded.lastDirtyTimestamp()) == DirtyCheck.NEWER_404) {
+            encoded = EncodedInstance.of(encoded.instance().withLastDirtyTimestamp(dirty.getAsLong()));
+            versionDirty = Math.max(versionDirty, limitTimestamp(dirty.getAsLong(), record, true));
+        }
+        Lease lease = publisher.continueLease(record, encoded, held);
+        if (encoded.equals(held.encoded())) {
+            publisher.publish(key, lease, ActionType.MODIFIED);
+        } else {
+            NodeId home = record.version().home();
+            writeEncoded(key, encoded, versionDirty, record, home, lease, ActionType.MODIFIED);
+        }
+    }
+
+    /**
+     * Returns the timestamp that orders a statement. One further ahead than {@link ReplicaSettings#maxClockSkew} would
+     * win for ever. It is replaced by the present time, or by the successor of the held one if that is later.
+     */
+    public long limitTimestamp(long dirty, @Nullable InstanceRecord held, boolean changed) {
+        long now = state.wallMillis();
+        if (dirty <= now + state.settings().maxClockSkew().toMillis()) {
+            return dirty;
+        }
+        state.count(ReplicationCounter.CLAMPED);
+        long after = held == null ? 0 : held.version().dirty() + (changed ? 1 : 0);
+        return Math.max(now, after);
+    }
+
+    public void takeOver(InstanceRecord held, Lease lease, ReplicationCounter why) {
+        state.count(why, held.key());
+        writeNextEpoch(held, lease);
+    }
+
+    public void writeNextEpoch(InstanceRecord held, Lease lease) {
+        Version version = held.version().movedTo(table.self());
+        writeLive(
+                held.key(), version, held.requireEncoded(), lease, state.live().nextAction(held.key()));
+    }
+
+    public void remove(InstanceRecord held, TombstoneReason reason) {
+        Version old = held.version();
+        boolean cancelled = reason == TombstoneReason.CANCEL;
+        long life =
+                switch (reason) {
+                    case CANCEL -> Math.max(state.wallMillis(), old.life());
+                    // A higher life wins against concurrent changes by the registry, as for a cancel.
+                    case MOVED -> Math.max(state.wallMillis(), old.life() + 1);
+                    case EVICT, ORPHAN -> old.life();
+                };
+        Duration longLease = state.longLease(held.key());
+        long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
+        Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());
+        write(new InstanceRecord(held.key(), version, null, reason, table.nextDot()));
+        publisher.remove(held.key());
+    }
+
+    // Overrides and notes
+
+    /** Sets an operator's override or a note, or removes it if {@code status} is null. */
+    public void writeOverride(InstanceKey key, @Nullable InstanceStatus status) {
+        OverrideRecord held = table.override(key);
+        long stamp = Math.max(state.wallMillis(), held == null ? 0 : held.stamp() + 1);
+        write(new OverrideRecord(key, status, stamp, table.nextDot()));
+    }
+
+    /** Removes an override or note with its own stamp: all nodes that do this agree, and a newer override stays. */
+    public void withdrawOverride(InstanceKey key) {
+        OverrideRecord held = table.override(key);
+        if (held != null && held.isLive()) {
+            write(new OverrideRecord(key, null, held.stamp(), table.nextDot()));
+        }
+    }
+
+    // Records whose dot is no longer valid
+
+    /** Writes the current records of this node's former incarnation again, with dots of the present one. */
+    public void adoptRecordsOf(NodeId former) {
+        for (RegistryRecord record : table.writtenBy(former)) {
+            if (record instanceof InstanceRecord held) {
+                write(new InstanceRecord(held.key(), held.version(), held.encoded(), held.reason(), table.nextDot()));
+            } else if (record instanceof OverrideRecord held) {
+                write(new OverrideRecord(held.key(), held.status(), held.stamp(), table.nextDot()));
+            }
+        }
+    }
+
+    /**
+     * Writes the current records of a silent writer again. Nodes that have retired that writer without receiving a
+     * record would refuse it for ever. Only its home writes a live instance again.
+     */
+    public void replaceRecordsOf(NodeId silent) {
+        for (RegistryRecord record : table.writtenBy(silent)) {
+            if (record instanceof OverrideRecord held) {
+                // An override that an operator has set since, on either side of a partition, is newer than this one.
+                write(new OverrideRecord(held.key(), held.status(), held.stamp() + 1, table.nextDot()));
+            } else if (record instanceof InstanceRecord held && !held.isLive()) {
+                Version version = held.version().movedTo(held.version().home());
+                write(new InstanceRecord(held.key(), version, null, held.reason(), table.nextDot()));
+            } else if (record instanceof InstanceRecord held && table.isHome(held)) {
+                LiveInstance instance = state.live().get(held.key());
+                if (instance != null) {
+                    writeNextEpoch(held, instance.lease());
+                }
+            }
+        }
+    }
+
+    private void write(RegistryRecord record) {
+        InstanceRecord before = table.live(record.key());
+        boolean sameContent = before != null
+                && record instanceof InstanceRecord instance
+                && instance.isLive()
+                && before.version().contentHash() == instance.version().contentHash();
+        table.write(record);
+        publisher.stored(record);
+        listener.accept(new OwnWrite(record, sameContent));
+    }
+}

@@ -1,0 +1,215 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.lease.Vouches;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.Silence;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Homes that fell silent without refusing connections: their host hangs or is off. Their clients wait for an answer as
+ * well, for minutes with the defaults of Spring, and only then renew at another node. The instances of such a home
+ * therefore stay listed for {@link ReplicaSettings#silentHome} after its last sign of life.
+ *
+ * <p>A node judges a home by its own link, if the home had answered there until then. Every node also believes the other
+ * nodes, so that nodes without a link to the home, and nodes that start while it is silent, list the same instances.
+ *
+ * <p>Guarded by the {@code Replica}'s lock, but any thread may ask for the {@link #report}.
+ */
+public final class SilentHomes {
+    private static final Logger log = LoggerFactory.getLogger(SilentHomes.class);
+
+    /** Relays may deliver beats of a home for this long after it stopped. Such beats do not end its silence. */
+    private static final Duration LATE_BEATS = Duration.ofSeconds(10);
+
+    /** A peer that missed more of the last beats of a home than this cannot judge its end, and is ignored. */
+    private static final long SAME_BEAT = 10;
+
+    private final ReplicaState state;
+    private final Vouches vouches;
+    private final long limitNanos;
+    private final ConcurrentSkipListMap<NodeId, Found> found = new ConcurrentSkipListMap<>();
+    /** Homes that the log has reported, because some instances are listed only due to their silence. */
+    private final Set<NodeId> reported = new TreeSet<>();
+    /** Whether {@link #found} has changed since the last tick. */
+    private boolean changed;
+
+    /** A sign of life after {@code asOf} ends the silence. */
+    private record Found(Silence silence, long asOf) {}
+
+    public SilentHomes(ReplicaState state) {
+        this.state = state;
+        this.vouches = state.vouches();
+        this.limitNanos = state.settings().silentHome().toNanos();
+    }
+
+    public void unresponsive(NodeId home) {
+        Found known = found.get(home);
+        if (limitNanos > 0 && (known == null || known.silence == Silence.HELD)) {
+            find(home, Silence.HELD, state.now() + LATE_BEATS.toNanos());
+        }
+    }
+
+    /** A silence that began more than {@link #LATE_BEATS} ago continues. */
+    public void refused(NodeId home) {
+        if (vouches.isAlive(home, state.now(), LATE_BEATS)) {
+            end(home, "the node has answered since");
+        }
+    }
+
+    /** Processes the state of a home that another node sent. {@code beat} is the last one that reached that node. */
+    public void reported(NodeId home, Silence silence, long beat) {
+        Found known = found.get(home);
+        long now = state.now();
+        if (silence == Silence.NONE
+                || limitNanos == 0
+                || (known != null && known.silence.compareTo(silence) >= 0)
+                || beat + SAME_BEAT < vouches.beat(home)
+                || now > limitOf(home)
+                || vouches.isAlive(home, now, state.settings().homeDeadAfter())) {
+            return;
+        }
+        if (silence == Silence.RELEASED) {
+            release(home, now, "an operator released them at another node");
+        } else {
+            find(home, silence, now);
+        }
+    }
+
+    /** The state of a home as this node sends it to others. */
+    public Silence of(NodeId home) {
+        Found known = found.get(home);
+        return known == null ? Silence.NONE : known.silence;
+    }
+
+    public List<NodeId> held() {
+        return found.entrySet().stream()
+                .filter(each -> each.getValue().silence == Silence.HELD)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Until when the instances of a home stay listed because of its silence; 0 if it is not silent, or was released. */
+    long heldUntil(NodeId home) {
+        return !found.isEmpty() && of(home) == Silence.HELD ? limitOf(home) : 0;
+    }
+
+    /** Returns until when an instance is listed if nothing changes: while it counts as alive, or its home is silent. */
+    long listedUntil(NodeId home, Lease lease) {
+        return Math.max(vouches.aliveUntil(home, lease), heldUntil(home));
+    }
+
+    private long limitOf(NodeId home) {
+        return vouches.vouchedAt(home) + limitNanos;
+    }
+
+    /** Stops listing the instances of all silent homes until the home is alive again. */
+    public void release() {
+        long now = state.now();
+        held().forEach(home -> release(home, now, "an operator released them"));
+    }
+
+    private void release(NodeId home, long now, String why) {
+        find(home, Silence.RELEASED, now);
+        logEnd(home, why);
+    }
+
+    private void find(NodeId home, Silence silence, long asOf) {
+        found.put(home, new Found(silence, asOf));
+        changed = true;
+    }
+
+    private void end(NodeId home, String why) {
+        if (found.remove(home) != null) {
+            changed = true;
+            logEnd(home, why);
+        }
+    }
+
+    /** Ends silences that are over. Returns whether any silence began or ended since the last tick. */
+    boolean tick() {
+        long now = state.now();
+        found.forEach((home, known) -> {
+            if (vouches.vouchedAt(home) > known.asOf) {
+                end(home, "the node answers again");
+            } else if (now > limitOf(home)) {
+                end(home, "the time of self-preservation.silent-home is over, and they are hidden");
+            } else if (reported.contains(home) && state.homes().of(home) == 0) {
+                logEnd(home, "all have renewed at another node or were cancelled");
+            }
+        });
+        boolean since = changed;
+        changed = false;
+        return since;
+    }
+
+    void logListed(HomeCounts listed) {
+        for (NodeId home : listed.all()) {
+            if (reported.add(home)) {
+                state.count(ReplicationCounter.HOME_HELD);
+                log.warn(
+                        "{}. Instances that stay listed until {}, unless they renew at another node: {}."
+                                + " DELETE /api/v1/protection hides them at once",
+                        reason(home),
+                        wall(limitOf(home)),
+                        listed.of(home));
+            }
+        }
+    }
+
+    private void logEnd(NodeId home, String why) {
+        if (reported.remove(home)) {
+            int left = state.homes().of(home) - state.live().hiddenOf(home);
+            log.info("instances of {} are no longer kept listed, {} are left: {}", home.name(), left, why);
+        }
+    }
+
+    private String reason(NodeId home) {
+        return home.name() + " has not answered since " + wall(vouches.vouchedAt(home))
+                + " and refused no connection, so its clients may still wait for it";
+    }
+
+    private Instant wall(long nanos) {
+        return state.wall().instant().plusNanos(nanos - state.now()).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** The instances that are listed only because their home is silent. Any thread may call this. */
+    public List<Protection.SilentHome> report() {
+        TreeMap<NodeId, List<InstanceKey>> listed = new TreeMap<>();
+        held().forEach(home -> listed.put(home, new ArrayList<>()));
+        if (listed.isEmpty()) {
+            return List.of();
+        }
+        long now = state.now();
+        for (LiveInstance instance : state.live().allListed()) {
+            InstanceRecord record = state.table().live(instance.key());
+            NodeId home = record == null ? null : record.version().home();
+            List<InstanceKey> ofHome = home == null ? null : listed.get(home);
+            if (home != null && ofHome != null && vouches.aliveUntil(home, instance.lease()) < now) {
+                ofHome.add(instance.key());
+            }
+        }
+        List<Protection.SilentHome> report = new ArrayList<>();
+        listed.forEach((home, keys) -> {
+            if (!keys.isEmpty()) {
+                report.add(new Protection.SilentHome(
+                        home.name(), wall(vouches.vouchedAt(home)), wall(limitOf(home)), reason(home), keys));
+            }
+        });
+        return report;
+    }
+}

@@ -1,0 +1,153 @@
+package io.rollcall.replication.replica.state;
+
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.lease.Vouches;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RecordTable;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds instances to hide because they no longer count as alive, and hidden ones to list again. While all homes are
+ * alive, it examines no instance. While one is silent, it examines a limited number of the listed instances at each
+ * tick, so that a large registry is not blocked.
+ */
+public final class VisibilityScan {
+    private static final int MAX_PER_TICK = 20_000;
+
+    private final ReplicaState state;
+    private final RecordTable table;
+    private final HomeCounts homes;
+    private final LiveInstances live;
+    private final Vouches vouches;
+    private final SilentHomes silentHomes;
+    /** The earliest time at which an instance of a silent home may have to be hidden. */
+    private long nextScan = Long.MAX_VALUE;
+    /** The same for the next scan, as far as the running scan has determined it. */
+    private long nextAfterThis;
+
+    /** The instances that the running scan has not examined yet; null if none is running. */
+    private @Nullable Iterator<LiveInstance> scan;
+    /** Instances that the running scan found to be listed only because their home is silent, counted by home. */
+    private HomeCounts listedNevertheless = new HomeCounts();
+    /** For each home of hidden instances, until when it kept them listed at the last check. */
+    private final Map<NodeId, Long> aliveUntil = new HashMap<>();
+
+    public VisibilityScan(ReplicaState state, SilentHomes silentHomes) {
+        this.state = state;
+        this.silentHomes = silentHomes;
+        this.table = state.table();
+        this.homes = state.homes();
+        this.live = state.live();
+        this.vouches = state.vouches();
+    }
+
+    /** Schedules the hiding of an instance unless its home vouches again. Returns false if it must be hidden now. */
+    boolean scheduleHiding(NodeId home, Lease lease) {
+        vouches.add(home, state.now());
+        long until = silentHomes.listedUntil(home, lease);
+        if (state.now() > until) {
+            return false;
+        }
+        nextScan = Math.min(nextScan, until);
+        return true;
+    }
+
+    void hide(LiveInstance instance, NodeId home) {
+        if (live.hide(instance, home, state.now(), state.wallMillis())) {
+            state.count(ReplicationCounter.HIDDEN, instance.key());
+        }
+    }
+
+    /** Starts a scan at the next tick, because a home may have been silent for longer than known. */
+    void scanSoon() {
+        nextScan = Long.MIN_VALUE;
+    }
+
+    public void tick() {
+        if (silentHomes.tick()) {
+            scanSoon();
+        }
+        long now = state.now();
+        if (scan == null && now > nextScan) {
+            nextAfterThis = firstSilence(now);
+            scan = anySilent(now) ? live.allListed().iterator() : null;
+            nextScan = scan == null ? nextAfterThis : Long.MAX_VALUE;
+            listedNevertheless = new HomeCounts();
+        }
+        for (int examined = 0; scan != null && examined < MAX_PER_TICK; examined++) {
+            if (scan.hasNext()) {
+                hideIfDue(scan.next(), now);
+            } else {
+                scan = null;
+                nextScan = Math.min(nextScan, nextAfterThis);
+                silentHomes.logListed(listedNevertheless);
+            }
+        }
+    }
+
+    private void hideIfDue(LiveInstance instance, long now) {
+        InstanceRecord record = instance.lease().isHome() ? null : table.live(instance.key());
+        if (record == null || !isSilent(record.version().home(), now)) {
+            return;
+        }
+        NodeId home = record.version().home();
+        long until = silentHomes.listedUntil(home, instance.lease());
+        if (until < now) {
+            hide(instance, home);
+            return;
+        }
+        long aliveUntil = vouches.aliveUntil(home, instance.lease());
+        if (aliveUntil < now) {
+            listedNevertheless.add(home);
+        }
+        nextAfterThis = Math.min(nextAfterThis, aliveUntil < now ? until : aliveUntil);
+    }
+
+    private boolean isSilent(NodeId home, long now) {
+        return !home.equals(table.self()) && now > vouches.aliveUntil(home);
+    }
+
+    private boolean anySilent(long now) {
+        return homes.all().stream().anyMatch(home -> isSilent(home, now) && homes.of(home) > live.hiddenOf(home));
+    }
+
+    /** Returns when the first of the live homes would count as silent. */
+    private long firstSilence(long now) {
+        return homes.all().stream()
+                .filter(home -> !home.equals(table.self()) && !isSilent(home, now))
+                .mapToLong(vouches::aliveUntil)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns the hidden instances that count as alive again. */
+    List<LiveInstance> revived() {
+        if (!hasNews()) {
+            return List.of();
+        }
+        long now = state.now();
+        return live.allHidden().values().stream()
+                .filter(hidden -> now
+                        <= silentHomes.listedUntil(
+                                hidden.home(), hidden.instance().lease()))
+                .map(LiveInstances.Hidden::instance)
+                .toList();
+    }
+
+    /** Whether a home of hidden instances has vouched, or was found silent, since the last check. */
+    private boolean hasNews() {
+        aliveUntil.keySet().retainAll(live.hiddenHomes());
+        boolean news = false;
+        for (NodeId home : live.hiddenHomes()) {
+            long until = Math.max(vouches.aliveUntil(home), silentHomes.heldUntil(home));
+            Long before = aliveUntil.put(home, until);
+            news |= before == null || before != until;
+        }
+        return news;
+    }
+}

@@ -1,0 +1,149 @@
+package io.rollcall.replication.wire;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.Version;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** An element of a batch. */
+public sealed interface OutboxItem {
+    void write(MessageWriter out) throws IOException;
+
+    static OutboxItem read(MessageReader in) throws IOException {
+        in.open("item");
+        long form = in.number("form of an item", Push.FORM, Summary.FORM);
+        OutboxItem item = form == Push.FORM ? Push.read(in) : Summary.read(in);
+        in.end("item");
+        return item;
+    }
+
+    /** The sender's own writes from after {@code fromSeq} to {@code toSeq}, without those replaced since. */
+    record Push(long fromSeq, long toSeq, List<Write> writes) implements OutboxItem {
+        private static final int FORM = 0;
+
+        public Push {
+            writes = List.copyOf(writes);
+        }
+
+        private static Push read(MessageReader in) throws IOException {
+            long from = in.natural("fromSeq");
+            long to = in.number("toSeq", from, Long.MAX_VALUE);
+            return new Push(from, to, in.list("writes", WireLimits.LISTED, Write::read));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.open(FORM)
+                    .number("fromSeq", fromSeq)
+                    .number("toSeq", toSeq)
+                    .objects("writes", writes, Write::write)
+                    .end();
+        }
+    }
+
+    sealed interface Write {
+        InstanceKey key();
+
+        void write(MessageWriter out) throws IOException;
+
+        private static Write read(MessageReader in) throws IOException {
+            in.open("write");
+            long form = in.number("form of a write");
+            Write write = form == RecordLayout.BY_HASH
+                    ? new ByHash(in.key(), in.version(), in.dot())
+                    : new Whole(RecordLayout.read(form, in));
+            in.end("write");
+            return write;
+        }
+
+        record Whole(RegistryRecord record) implements Write {
+            @Override
+            public InstanceKey key() {
+                return record.key();
+            }
+
+            @Override
+            public void write(MessageWriter out) throws IOException {
+                RecordLayout.write(record, out);
+            }
+        }
+
+        /**
+         * A live instance whose content the receiver should already have. The version contains the hash of that
+         * content. A take-over of a dead node's instances therefore does not send their contents again.
+         */
+        record ByHash(InstanceKey key, Version version, Dot dot) implements Write {
+            @Override
+            public void write(MessageWriter out) throws IOException {
+                out.open(RecordLayout.BY_HASH).instance(key, version, dot).end();
+            }
+        }
+    }
+
+    /**
+     * The sender's progress with every writer. It renews all leases that a home vouches for.
+     *
+     * @param retired by node name, the latest of the incarnations that no record refers to any more
+     * @param preserved homes whose instances the sender keeps by self-preservation
+     */
+    record Summary(List<Progress> writers, SortedMap<String, Long> retired, List<NodeId> preserved)
+            implements OutboxItem {
+        private static final int FORM = 1;
+
+        public Summary {
+            writers = List.copyOf(writers);
+            retired = Collections.unmodifiableSortedMap(new TreeMap<>(retired));
+            preserved = List.copyOf(preserved);
+        }
+
+        private static Summary read(MessageReader in) throws IOException {
+            return new Summary(
+                    Silence.folded(in.list("writers", WireLimits.NODES, Progress::read), Progress::with),
+                    in.retired(),
+                    in.distinct("preserved", WireLimits.NODES, home -> home.node("home")));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.open(FORM)
+                    .homes("writers", writers, Progress::silence, Progress::write)
+                    .retired(retired)
+                    .list("preserved", preserved, (home, list) -> list.node("home", home))
+                    .end();
+        }
+
+        /** Returns the last merged write of a writer, 0 if there is none. */
+        public long seqOf(NodeId writer) {
+            return writers.stream()
+                    .filter(progress -> progress.writer().equals(writer))
+                    .mapToLong(Progress::seq)
+                    .findFirst()
+                    .orElse(0);
+        }
+
+        /** Progress of a writer; {@code beat} is the highest by which it vouched at the sender, 0 if none. */
+        public record Progress(NodeId writer, long seq, long beat, Silence silence) {
+            public Progress(NodeId writer, long seq, long beat) {
+                this(writer, seq, beat, Silence.NONE);
+            }
+
+            private static Progress read(MessageReader in) throws IOException {
+                return new Progress(in.node("writer"), in.natural("seq"), in.natural("beat"));
+            }
+
+            private void write(MessageWriter out) throws IOException {
+                out.node("writer", writer).number("seq", seq).number("beat", beat);
+            }
+
+            private Progress with(Silence other) {
+                return new Progress(writer, seq, beat, other);
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.rollcall.replication.distro;
+
+import static io.rollcall.replication.InstanceFixtures.saying;
+import static io.rollcall.replication.InstanceFixtures.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerCodec;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.replication.wire.WireLimits;
+import org.junit.jupiter.api.Test;
+
+/** Digest rounds with a node that has nothing yet. */
+class LargeRepairTest {
+    private static final int INSTANCES = 3_000;
+
+    private final TestNode full = new TestNode("a");
+    private final TestNode empty = new TestNode("b");
+
+    /** A round that the first opens. */
+    private static boolean isEqualAfterRound(Replica opening, Replica answering) {
+        DigestRound round = new DigestRound(new DistroProtocol(opening), true);
+        PeerRequest request = round.open();
+        while (true) {
+            assertThat(PeerCodec.encode(opening.self(), request)).hasSizeLessThan(WireLimits.MESSAGE_BYTES / 2);
+            PeerAnswer answer = answer(answering, request);
+            assertThat(PeerCodec.encode(answering.self(), 0, answer)).hasSizeLessThan(WireLimits.MESSAGE_BYTES / 2);
+            DigestRound.Step step = round.next(answering.self(), answer);
+            if (step instanceof DigestRound.Step.Ended ended) {
+                return ended.equal();
+            }
+            request = ((DigestRound.Step.Ask) step).request();
+        }
+    }
+
+    private static PeerAnswer answer(Replica answering, PeerRequest request) {
+        if (request instanceof PeerRequest.Digest) {
+            return new DistroProtocol(answering).root();
+        }
+        return request instanceof PeerRequest.Buckets buckets
+                ? new DistroProtocol(answering).list(buckets)
+                : new DistroProtocol(answering).repair((PeerRequest.Repair) request);
+    }
+
+    /** Returns the number of rounds until both have the same instances. */
+    private int rounds(TestNode opening, TestNode answering) {
+        for (int i = 0; i < INSTANCES; i++) {
+            full.register(saying(up("i" + i), "much ".repeat(800)));
+        }
+        int rounds = 0;
+        while (!isEqualAfterRound(opening.replica, answering.replica)) {
+            assertThat(++rounds).isLessThan(20);
+        }
+        assertThat(empty.replica.size()).isEqualTo(INSTANCES);
+        return rounds;
+    }
+
+    @Test
+    void come_to_an_end_in_messages_that_are_not_too_large() {
+        assertThat(rounds(full, empty)).isGreaterThan(3);
+    }
+
+    @Test
+    void nor_are_those_in_which_the_empty_one_asks() {
+        assertThat(rounds(empty, full)).isPositive();
+    }
+}

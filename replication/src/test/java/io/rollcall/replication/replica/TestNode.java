@@ -1,0 +1,164 @@
+package io.rollcall.replication.replica;
+
+import static io.rollcall.replication.InstanceFixtures.START;
+import static io.rollcall.testkit.Instances.registered;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.InstanceFixtures;
+import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.replica.cluster.BatchResult;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.ChangeListener;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.wire.OutboxItem;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.testkit.ManualLoop;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A replica whose time is moved by hand, ticked as a node ticks it. */
+public final class TestNode {
+    public static final Duration TICK = Duration.ofMillis(200);
+
+    /** Its time of day can be set apart from the monotonic time. */
+    public final ManualLoop time = new ManualLoop();
+
+    public final List<LiveInstance> changes = new CopyOnWriteArrayList<>();
+    public final PersistentKeysFake persistentKeys = new PersistentKeysFake();
+    public final Replica replica;
+
+    public TestNode() {
+        this(ReplicaSettings.DEFAULT);
+    }
+
+    public TestNode(ReplicaSettings settings) {
+        this("a", settings, change -> {});
+    }
+
+    /** One of several. */
+    public TestNode(String name) {
+        this(name, change -> {});
+    }
+
+    public TestNode(String name, ChangeListener listener) {
+        this(name, ReplicaSettings.DEFAULT, listener);
+    }
+
+    private TestNode(String name, ReplicaSettings settings, ChangeListener listener) {
+        time.timeOfDay(Instant.ofEpochMilli(START));
+        replica = new Replica(
+                new NodeId(name, START),
+                settings,
+                time,
+                // The origin of a monotonic clock means nothing, and may make its values negative.
+                () -> time.nanos() - 10_000_000_000L,
+                new DigestKey(1, 2),
+                change -> {
+                    changes.add(change);
+                    listener.changed(change);
+                },
+                persistentKeys);
+    }
+
+    public static TestNode withoutSelfPreservation() {
+        return new TestNode(Settings.with(ReplicaSettings.DEFAULT, "selfPreservation", false));
+    }
+
+    public static TestNode withEurekaDouble() {
+        return new TestNode(Settings.with(ReplicaSettings.DEFAULT, "eurekaDoubleLease", true));
+    }
+
+    /** Merges records as if they came from a peer. */
+    public void merge(RegistryRecord... records) {
+        replica.protocol().merge(List.of(records));
+    }
+
+    public BatchResult hear(NodeId peer, OutboxItem item) {
+        return replica.protocol().receive(peer, new PeerRequest.Batch(List.of(item)));
+    }
+
+    /** Sets the wall clock of the machine to another time. */
+    public void jumpWall(Duration by) {
+        time.timeOfDay(time.instant().plus(by));
+    }
+
+    public RequestOutcome register(Instance instance) {
+        return replica.register(registered(instance), RequestOrigin.CLIENT);
+    }
+
+    /** A renewal as the clients without stamps send it. */
+    public RequestOutcome renew(String id) {
+        return replica.renew(InstanceFixtures.key(id), OptionalLong.empty(), null, RequestOrigin.CLIENT);
+    }
+
+    public RequestOutcome renew(String id, long dirty, RequestOrigin origin) {
+        return replica.renew(InstanceFixtures.key(id), OptionalLong.of(dirty), null, origin);
+    }
+
+    public RequestOutcome setStatus(String id, InstanceStatus status) {
+        return replica.setStatus(InstanceFixtures.key(id), status, OptionalLong.empty(), RequestOrigin.CLIENT);
+    }
+
+    public RequestOutcome clearStatus(String id, InstanceStatus status) {
+        return replica.clearStatus(InstanceFixtures.key(id), status, OptionalLong.empty(), RequestOrigin.CLIENT);
+    }
+
+    public RequestOutcome cancel(String id) {
+        return replica.cancel(InstanceFixtures.key(id), RequestOrigin.CLIENT);
+    }
+
+    public boolean has(String id) {
+        return replica.get(InstanceFixtures.key(id)) != null;
+    }
+
+    public LiveInstance shown(String id) {
+        return shown(InstanceFixtures.key(id));
+    }
+
+    LiveInstance shown(InstanceKey key) {
+        return Objects.requireNonNull(replica.get(key), () -> key + " is not shown");
+    }
+
+    /** What the instance says of itself, as shown. */
+    public Instance said(String id) {
+        return shown(id).encoded().instance();
+    }
+
+    public InstanceStatus status(String id) {
+        return shown(id).status();
+    }
+
+    public LiveInstance lastChange() {
+        return changes.get(changes.size() - 1);
+    }
+
+    /** Lets time pass, with ticks. */
+    public void pass(Duration time) {
+        Duration left = time;
+        while (left.compareTo(TICK) > 0) {
+            step(TICK);
+            left = left.minus(TICK);
+        }
+        step(left);
+    }
+
+    private void step(Duration by) {
+        time.advance(by);
+        replica.tick();
+    }
+
+    public void passSeconds(long seconds) {
+        pass(Duration.ofSeconds(seconds));
+    }
+}

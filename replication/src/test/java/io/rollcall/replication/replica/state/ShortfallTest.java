@@ -1,0 +1,108 @@
+package io.rollcall.replication.replica.state;
+
+import static io.rollcall.replication.InstanceFixtures.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.wire.Cursor;
+import io.rollcall.replication.wire.OutboxItem;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ShortfallTest {
+    private final TestNode large = new TestNode("a");
+    private final TestNode small = new TestNode("b");
+
+    ShortfallTest() {
+        for (int i = 0; i < 10; i++) {
+            large.register(up("i" + i));
+        }
+        // Room for six instances, or for fewer with some tombstones.
+        long room = large.replica.bytes() * 69 / 100;
+        small.replica.limitBy(new GrowthLimits() {
+            @Override
+            public boolean admitsFromPeer(long bytes) {
+                return small.replica.bytes() + bytes <= room;
+            }
+        });
+    }
+
+    /** Pulls one record at a time. */
+    private void pull() {
+        Vector seen = small.replica.protocol().vector();
+        Cursor after = null;
+        do {
+            PeerAnswer.Part part = new DistroProtocol(large.replica).part(new PeerRequest.Pull(seen, false, after), 1);
+            small.replica
+                    .protocol()
+                    .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
+            after = part.next();
+        } while (after != null);
+    }
+
+    @Test
+    void a_first_sync_without_room_measures_what_the_node_lacks() {
+        small.replica.synced(false);
+
+        pull();
+
+        assertThat(small.replica.size()).isEqualTo(6);
+        assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
+        assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
+        small.replica.synced(true);
+        assertThat(new DistroProtocol(small.replica)
+                        .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
+                        .ready())
+                .isFalse();
+    }
+
+    @Test
+    void a_digest_round_does_not_take_what_was_left_out_for_deleted() {
+        pull();
+
+        PeerAnswer.Listing listing =
+                new DistroProtocol(large.replica).list(new DistroProtocol(small.replica).buckets());
+        PeerRequest.Repair repair = new DistroProtocol(small.replica).compare(large.replica.self(), listing);
+        small.replica
+                .protocol()
+                .merge(new DistroProtocol(large.replica).repair(repair).records());
+
+        assertThat(repair.absent()).isEmpty();
+        assertThat(repair.wanted()).hasSize(4);
+        assertThat(small.replica.size()).isEqualTo(6);
+        assertThat(small.replica.shortfall().isSinceFirstSync()).isFalse();
+    }
+
+    @Test
+    void a_push_without_room_does_not_count_as_merged() {
+        List<OutboxItem.Write> writes = large.replica.protocol().records().stream()
+                .<OutboxItem.Write>map(OutboxItem.Write.Whole::new)
+                .toList();
+
+        assertThat(small.hear(large.replica.self(), new OutboxItem.Push(0, 10, writes))
+                        .gap())
+                .isTrue();
+
+        assertThat(small.replica.protocol().vector().of(large.replica.self())).isZero();
+    }
+
+    @Test
+    void the_node_catches_up_once_cancels_have_made_room() {
+        pull();
+        for (int i = 0; i < 8; i++) {
+            large.cancel("i" + i);
+        }
+
+        pull();
+        pull();
+
+        assertThat(small.replica.shortfall().bytes()).isZero();
+        assertThat(small.replica.protocol().records())
+                .containsExactlyInAnyOrderElementsOf(large.replica.protocol().records());
+        assertThat(small.replica.protocol().vector().of(large.replica.self())).isEqualTo(18);
+    }
+}

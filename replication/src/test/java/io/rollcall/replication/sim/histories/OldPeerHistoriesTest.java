@@ -1,0 +1,244 @@
+package io.rollcall.replication.sim.histories;
+
+import static io.rollcall.replication.InstanceFixtures.key;
+import static io.rollcall.replication.InstanceFixtures.up;
+import static io.rollcall.testkit.Instances.registered;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.sim.Machine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Two Rollcall nodes receive requests from one old Eureka server, but not always the same ones. */
+class OldPeerHistoriesTest {
+    private final Story story = Story.of(2);
+    private final Machine one = story.machine(0);
+    private final Machine other = story.machine(1);
+
+    /** The request that the Eureka server sends to a node when a client registers with it. */
+    private void registersThroughPeer(Machine at, String id, long stamp) {
+        assertThat(story.replica(at)
+                        .register(registered(up(id).withLastDirtyTimestamp(stamp)), RequestOrigin.EUREKA_PEER))
+                .isEqualTo(RequestOutcome.DONE);
+    }
+
+    private void registersThroughPeer(String id, long stamp) {
+        registersThroughPeer(one, id, stamp);
+        registersThroughPeer(other, id, stamp);
+        story.pass(1);
+    }
+
+    private RequestOutcome renewsThroughPeer(Machine at, String id, long stamp) {
+        return story.replica(at).renew(key(id), OptionalLong.of(stamp), null, RequestOrigin.EUREKA_PEER);
+    }
+
+    private void cancelsThroughPeer(Machine at, String id) {
+        story.replica(at).cancel(key(id), RequestOrigin.EUREKA_PEER);
+    }
+
+    private Machine home(String id) {
+        return "n0".equals(story.home(one, id)) ? one : other;
+    }
+
+    private Machine notHome(String id) {
+        return home(id) == one ? other : one;
+    }
+
+    /**
+     * Lets time pass while an instance renews every 30 s. The renewals reach the sets of machines in {@code heardBy} in
+     * turn.
+     */
+    private void passRenewing(int rounds, String id, List<Set<Machine>> heardBy) {
+        for (int round = 0; round < rounds; round++) {
+            for (Machine machine : heardBy.get(round % heardBy.size())) {
+                assertThat(renewsThroughPeer(machine, id, Story.START)).isEqualTo(RequestOutcome.DONE);
+            }
+            for (int second = 0; second < 30; second++) {
+                story.pass(1);
+                assertThat(story.shownEverywhere(id))
+                        .as("shown %s s after renewal %s", second + 1, round)
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void what_the_home_no_longer_hears_and_the_other_node_does_is_never_dropped() {
+        registersThroughPeer("a", Story.START);
+
+        passRenewing(20, "a", List.of(Set.of(notHome("a"))));
+
+        assertThat(story.count(one, ReplicationCounter.EVICTED) + story.count(other, ReplicationCounter.EVICTED))
+                .as("the home was told, and needed no refutation")
+                .isZero();
+        story.allAgree();
+    }
+
+    @Test
+    void a_home_that_is_told_is_told_of_every_other_renewal_only() {
+        registersThroughPeer("a", Story.START);
+        Machine heard = notHome("a");
+
+        passRenewing(20, "a", List.of(Set.of(one, other)));
+
+        assertThat(story.count(heard, ReplicationCounter.FORWARDED)).isBetween(9L, 11L);
+        assertThat(story.count(heard, ReplicationCounter.HEARD_BESIDE_HOME)).isBetween(9L, 11L);
+    }
+
+    @Test
+    void what_only_the_home_hears_is_never_dropped() {
+        registersThroughPeer("a", Story.START);
+
+        passRenewing(20, "a", List.of(Set.of(home("a"))));
+
+        story.allAgree();
+    }
+
+    @Test
+    void what_both_hear_with_gaps_is_never_dropped_whatever_the_gaps() {
+        registersThroughPeer("a", Story.START);
+
+        passRenewing(12, "a", List.of(Set.of(one), Set.of(other)));
+        passRenewing(12, "a", List.of(Set.of(one), Set.of(one), Set.of(one), Set.of(one), Set.of(other)));
+        passRenewing(12, "a", List.of(Set.of(other), Set.of(one, other), Set.of(other), Set.of(other), Set.of(other)));
+
+        story.allAgree();
+    }
+
+    @Test
+    void who_falls_silent_at_an_old_server_that_both_hear_is_gone_a_lease_later() {
+        registersThroughPeer("a", Story.START);
+        passRenewing(4, "a", List.of(Set.of(one, other)));
+
+        story.pass(95);
+
+        assertThat(story.shownNowhere("a")).isTrue();
+        story.allAgree();
+    }
+
+    @Test
+    void a_cancel_that_both_nodes_hear_takes_it_out_in_either_order() {
+        registersThroughPeer("a", Story.START);
+        registersThroughPeer("b", Story.START);
+
+        cancelsThroughPeer(home("a"), "a");
+        cancelsThroughPeer(notHome("b"), "b");
+        story.pass(0.5);
+        cancelsThroughPeer(one, "a");
+        cancelsThroughPeer(other, "a");
+        cancelsThroughPeer(one, "b");
+        cancelsThroughPeer(other, "b");
+        story.pass(1);
+
+        assertThat(story.shownNowhere("a")).isTrue();
+        assertThat(story.shownNowhere("b")).isTrue();
+        story.allAgree();
+    }
+
+    @Test
+    void a_cancel_that_one_node_never_hears_of_leaves_it_for_a_lease_at_most() {
+        registersThroughPeer("a", Story.START);
+
+        cancelsThroughPeer(one, "a");
+        story.pass(95);
+
+        assertThat(story.shownNowhere("a")).isTrue();
+        story.allAgree();
+    }
+
+    @Test
+    void a_cancel_that_comes_late_to_one_node_does_not_take_out_what_is_back_at_the_other() {
+        registersThroughPeer("a", Story.START);
+        cancelsThroughPeer(other, "a");
+        registersThroughPeer(other, "a", Story.START + 2_000);
+        story.pass(1);
+
+        cancelsThroughPeer(one, "a");
+        story.pass(1);
+
+        assertThat(story.shownEverywhere("a")).isTrue();
+        assertThat(renewsThroughPeer(other, "a", Story.START + 2_000)).isEqualTo(RequestOutcome.DONE);
+        story.allAgree();
+    }
+
+    @Test
+    void a_client_that_moved_to_an_old_server_and_left_there_is_gone() {
+        story.register(one, "a", Story.START, "here");
+        story.pass(1);
+        registersThroughPeer("a", Story.START + 5_000);
+
+        cancelsThroughPeer(one, "a");
+        cancelsThroughPeer(other, "a");
+        story.pass(1);
+
+        assertThat(story.shownNowhere("a")).isTrue();
+    }
+
+    @Test
+    void a_registration_from_an_old_server_over_a_tombstone_is_taken_and_its_lease_bounds_the_harm() {
+        story.register(one, "a", Story.START, "here");
+        story.pass(1);
+        story.cancel(one, "a");
+        story.pass(1);
+        assertThat(story.shownNowhere("a")).isTrue();
+
+        registersThroughPeer(other, "a", Story.START);
+        story.pass(1);
+        assertThat(story.shownEverywhere("a")).isTrue();
+        story.pass(95);
+
+        assertThat(story.shownNowhere("a")).isTrue();
+        story.allAgree();
+    }
+
+    private boolean isHeardOnlyThroughIt(Machine at) {
+        LiveInstance shown = Objects.requireNonNull(story.replica(at).get(key("k")));
+        return story.replica(at).leases().isRenewedOnlyByEurekaPeers(shown.lease());
+    }
+
+    @Test
+    void each_node_knows_that_it_hears_an_instance_only_through_the_server_whoever_tells_whom_of_it() {
+        registersThroughPeer(one, "k", Story.START);
+        story.pass(0.5);
+        registersThroughPeer(other, "k", Story.START);
+        for (int renewals = 0; renewals < 10; renewals++) {
+            story.pass(30);
+            assertThat(renewsThroughPeer(one, "k", Story.START)).isEqualTo(RequestOutcome.DONE);
+            assertThat(renewsThroughPeer(other, "k", Story.START)).isEqualTo(RequestOutcome.DONE);
+            story.pass(1);
+            assertThat(isHeardOnlyThroughIt(one)).isTrue();
+            assertThat(isHeardOnlyThroughIt(other)).isTrue();
+        }
+        assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
+        assertThat(isHeardOnlyThroughIt(one)).isFalse();
+        story.allAgree();
+    }
+
+    @Test
+    void a_renewal_away_from_home_is_news_from_the_node_that_the_client_asked_and_from_no_other() {
+        List<ClientChange.Kind> atHome = new ArrayList<>();
+        List<ClientChange.Kind> away = new ArrayList<>();
+        story.replica(one).onClientChange(word -> atHome.add(word.kind()));
+        story.replica(other).onClientChange(word -> away.add(word.kind()));
+        story.register(one, "k", Story.START, "hello");
+        story.pass(1);
+        for (int renewals = 0; renewals < 12; renewals++) {
+            assertThat(story.renew(other, "k")).isEqualTo(RequestOutcome.DONE);
+            story.pass(30);
+        }
+
+        assertThat(story.count(other, ReplicationCounter.FORWARDED)).isPositive();
+        assertThat(story.count(other, ReplicationCounter.TAKEOVER_SETTLED)).isOne();
+        assertThat(atHome).containsExactly(ClientChange.Kind.REGISTERED);
+        assertThat(away).hasSize(12).containsOnly(ClientChange.Kind.RENEWED);
+    }
+}

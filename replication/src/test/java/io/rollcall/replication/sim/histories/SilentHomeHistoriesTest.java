@@ -1,0 +1,340 @@
+package io.rollcall.replication.sim.histories;
+
+import static io.rollcall.replication.InstanceFixtures.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.replica.MissedChanges;
+import io.rollcall.replication.replica.ReaderPosition;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.sim.Machine;
+import io.rollcall.replication.sim.SimSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Hosts that hang or lose power. They refuse no connections, and their clients wait before they use another node. */
+class SilentHomeHistoriesTest {
+    private static final int LEASE = 90;
+    private static final int HELD = (int) SimSettings.SILENT_HOME.toSeconds();
+
+    private final Story story = Story.of(3, SimSettings.SILENT_HOMES);
+    private final Machine home = story.machine(0);
+    private final Machine one = story.machine(1);
+    private final Machine other = story.machine(2);
+
+    private void register(String... ids) {
+        for (String id : ids) {
+            story.register(home, id, Story.START, "hello");
+        }
+        story.pass(5);
+    }
+
+    private void goDark() {
+        home.goDark();
+    }
+
+    /** Lets time pass, and requires at every moment that both other nodes list the instance. */
+    private void passListed(double seconds, String id) {
+        for (double passed = 0; passed < seconds; passed += 0.25) {
+            story.pass(0.25);
+            for (Machine machine : List.of(one, other)) {
+                if (machine.life() != null && story.replica(machine).isSynced()) {
+                    assertThat(story.shows(machine, id))
+                            .as("%s shows it %s s later", machine, passed)
+                            .isTrue();
+                }
+            }
+        }
+    }
+
+    private static void restart(Story story, Machine machine) {
+        machine.crash();
+        story.pass(2);
+        machine.start(story.cluster);
+    }
+
+    /** Leaves a node with a link to only one peer. */
+    private static void linkOnly(Machine from, Machine to) {
+        Objects.requireNonNull(from.life()).peers(Set.of(to.address()));
+    }
+
+    @Test
+    void instances_of_a_host_that_lost_power_stay_listed_for_the_set_time() {
+        register("k");
+        goDark();
+
+        passListed(HELD - 2, "k");
+        story.pass(5);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+        assertThat(story.count(one, ReplicationCounter.HOME_HELD)).isOne();
+    }
+
+    @Test
+    void instances_of_a_process_that_ended_go_after_their_lease() {
+        register("k");
+        home.crash();
+
+        passListed(LEASE - 3, "k");
+        story.pass(6);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+        assertThat(story.count(one, ReplicationCounter.HOME_HELD)).isZero();
+    }
+
+    @Test
+    void a_suspended_process_that_is_killed_and_started_again_does_not_shorten_that() {
+        register("k");
+        home.standStill(Duration.ofSeconds(1_000));
+        passListed(30, "k");
+        home.crash();
+        passListed(30, "k");
+        home.start(story.cluster);
+
+        passListed(HELD - 62, "k");
+        assertThat(story.shows(home, "k")).as("the new life lists it too").isTrue();
+        story.pass(5);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void a_process_that_ends_after_it_has_answered_again_was_not_silent() {
+        register("k");
+        home.standStill(Duration.ofSeconds(5));
+        story.pass(7);
+        home.crash();
+
+        story.pass(LEASE + 3);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void a_client_that_waited_keeps_its_instance_when_it_renews_at_another_node() {
+        register("k", "dead", "cancelled");
+        goDark();
+        passListed(180, "k");
+
+        assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
+        assertThat(story.cancel(other, "cancelled")).isEqualTo(RequestOutcome.DONE);
+        story.pass(1);
+        assertThat(story.shownNowhere("cancelled")).isTrue();
+        assertThat(story.shownEverywhere("dead")).isTrue();
+        assertThat(story.home(other, "k")).isEqualTo("n1");
+        story.passRenewing(HELD - 180 + 5, one, "k");
+
+        assertThat(story.shownEverywhere("k")).isTrue();
+        assertThat(story.shownNowhere("dead")).isTrue();
+    }
+
+    @Test
+    void an_instance_that_renewed_last_through_the_silent_node_is_not_evicted_by_its_home() {
+        story.register(one, "k", Story.START, "hello");
+        story.register(one, "dead", Story.START, "hello");
+        story.pass(30);
+        assertThat(story.renew(home, "k")).isEqualTo(RequestOutcome.DONE);
+        story.pass(2);
+        assertThat(story.home(other, "k")).isEqualTo("n1");
+        goDark();
+
+        passListed(180, "k");
+        assertThat(story.shownNowhere("dead")).isTrue();
+        assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
+        story.pass(LEASE - 3);
+        assertThat(story.shownEverywhere("k")).isTrue();
+        story.pass(6);
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void nodes_that_start_while_the_home_is_silent_list_its_instances_from_the_beginning() {
+        register("k");
+        goDark();
+        passListed(100, "k");
+
+        restart(story, one);
+        passListed(20, "k");
+        restart(story, other);
+        passListed(20, "k");
+
+        assertThat(story.shownEverywhere("k")).isTrue();
+        story.pass(HELD - 140);
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void a_node_that_has_no_link_to_the_home_lists_what_the_others_list() {
+        linkOnly(other, one);
+        register("k");
+        goDark();
+
+        passListed(HELD - 2, "k");
+        story.pass(5);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void where_no_node_has_a_link_to_the_home_its_instances_go_after_their_lease() {
+        linkOnly(other, one);
+        linkOnly(one, other);
+        register("k");
+        goDark();
+
+        story.pass(LEASE + 3);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void a_node_whose_link_to_the_home_was_broken_before_does_not_take_its_end_for_silence() {
+        register("k");
+        story.network.cut(one, home);
+        story.pass(40);
+        home.crash();
+
+        story.pass(LEASE + 3);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void a_side_of_a_partition_lists_the_instances_of_the_other_side() {
+        register("k");
+        story.register(one, "m", Story.START, "hello");
+        story.pass(2);
+        story.cutOff(home);
+
+        for (int round = 0; round < 5; round++) {
+            story.passRenewing(30, home, "k");
+            assertThat(story.renew(one, "m")).isEqualTo(RequestOutcome.DONE);
+            assertThat(story.shownEverywhere("k")).isTrue();
+            assertThat(story.shownEverywhere("m")).isTrue();
+        }
+        story.network.heal();
+        story.passRenewing(20, home, "k");
+
+        assertThat(story.replica(one).protection()).isEqualTo(Protection.NONE);
+        story.allAgree();
+    }
+
+    @Test
+    void a_node_that_returns_from_a_partition_does_not_bring_back_what_is_gone() {
+        register("k");
+        story.cutOff(other);
+        story.pass(40);
+        home.crash();
+        story.pass(LEASE + 3);
+        assertThat(story.shows(one, "k")).isFalse();
+        assertThat(story.shows(other, "k")).isTrue();
+
+        story.network.heal();
+        story.pass(20);
+
+        assertThat(story.shows(one, "k")).isFalse();
+        story.pass(HELD - LEASE);
+        assertThat(story.shownNowhere("k")).isTrue();
+    }
+
+    @Test
+    void two_silent_homes_are_held_each_for_its_own_time() {
+        register("k");
+        story.register(one, "m", Story.START, "hello");
+        story.pass(2);
+        goDark();
+        story.pass(60);
+        one.goDark();
+
+        story.pass(HELD - 62);
+        assertThat(story.shows(other, "k")).isTrue();
+        story.pass(5);
+        assertThat(story.shows(other, "k")).isFalse();
+        assertThat(story.shows(other, "m")).isTrue();
+        story.pass(60);
+        assertThat(story.shows(other, "m")).isFalse();
+    }
+
+    @Test
+    void an_operator_hides_at_one_node_what_all_hold_and_it_stays_hidden() {
+        register("k");
+        goDark();
+        passListed(100, "k");
+        List<Protection.SilentHome> held = story.replica(other).protection().silentHomes();
+        assertThat(held).singleElement().satisfies(silent -> {
+            assertThat(silent.node()).isEqualTo("n0");
+            assertThat(silent.held()).containsExactly(key("k"));
+            assertThat(silent.until()).isEqualTo(silent.since().plus(SimSettings.SILENT_HOME));
+        });
+
+        story.replica(one).releaseProtection();
+        story.pass(3);
+
+        assertThat(story.shownNowhere("k")).isTrue();
+        assertThat(story.replica(other).protection()).isEqualTo(Protection.NONE);
+        restart(story, one);
+        for (int second = 0; second < HELD; second++) {
+            story.pass(1);
+            assertThat(story.shownNowhere("k")).isTrue();
+        }
+    }
+
+    @Test
+    void a_release_ends_when_the_home_speaks_again() {
+        register("k");
+        story.cutOff(home);
+        story.passRenewing(100, home, "k");
+        story.replica(one).releaseProtection();
+        story.passRenewing(5, home, "k");
+        assertThat(story.shows(one, "k")).isFalse();
+
+        story.network.heal();
+        story.passRenewing(20, home, "k");
+        assertThat(story.shownEverywhere("k")).isTrue();
+
+        goDark();
+        passListed(HELD - 2, "k");
+    }
+
+    @Test
+    void who_watched_while_it_was_held_is_told_anywhere_when_it_is_hidden() {
+        register("k");
+        goDark();
+        story.pass(100);
+        List<ReaderPosition> standing = new ArrayList<>();
+        story.replica(one).readLocked(moment -> standing.add(moment.position()));
+        assertThat(missed(other, standing.get(0))).isEqualTo(new MissedChanges.These(Set.of()));
+
+        story.pass(HELD - 95);
+
+        MissedChanges expected = new MissedChanges.These(Set.of(key("k")));
+        assertThat(missed(one, standing.get(0))).isEqualTo(expected);
+        assertThat(missed(other, standing.get(0))).isEqualTo(expected);
+    }
+
+    private MissedChanges missed(Machine machine, ReaderPosition past) {
+        List<MissedChanges> missed = new ArrayList<>();
+        story.replica(machine).readLocked(moment -> missed.add(moment.since(past, 100)));
+        return missed.get(0);
+    }
+
+    @Test
+    void what_was_held_is_buried_as_an_orphan_later_and_not_before() {
+        InstanceKey key = key("k");
+        register("k");
+        goDark();
+        int orphaned = HELD + (int) SimSettings.ORPHAN_TTL.toSeconds();
+
+        story.pass(orphaned - 5);
+        assertThat(story.replica(one).has(key)).isTrue();
+        story.pass(15);
+        assertThat(story.replica(one).has(key)).isFalse();
+        assertThat(story.replica(other).has(key)).isFalse();
+    }
+}

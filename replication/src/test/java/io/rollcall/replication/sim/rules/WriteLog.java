@@ -1,0 +1,164 @@
+package io.rollcall.replication.sim.rules;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.wire.RecordName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** All writes of all nodes in a run. No node has this knowledge; the checks of vectors use it. */
+public final class WriteLog {
+    private final Map<NodeId, Long> seen = new HashMap<>();
+    private final Map<RecordName, List<RegistryRecord>> byName = new HashMap<>();
+    private final Map<Dot, Long> writtenAt = new HashMap<>();
+    private final Map<Dot, Vector> knownToCancel = new HashMap<>();
+    /** Records the writes of a node since the last call. */
+    void observe(Replica replica, long now) {
+        NodeId self = replica.self();
+        long last = replica.protocol().lastSeq();
+        long before = seen.getOrDefault(self, 0L);
+        if (last > before) {
+            seen.put(self, last);
+            for (RegistryRecord record : replica.protocol().records()) {
+                if (record.dot().writer().equals(self) && record.dot().seq() > before) {
+                    byName.computeIfAbsent(RecordName.of(record), unseen -> new ArrayList<>())
+                            .add(record);
+                    writtenAt.put(record.dot(), now);
+                    if (isCancel(record)) {
+                        knownToCancel.put(record.dot(), replica.protocol().vector());
+                    }
+                }
+            }
+        }
+    }
+
+    public int size() {
+        return byName.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Returns the newest cancel of an instance, null if there was none. */
+    @Nullable
+    InstanceRecord newestCancel(InstanceKey key) {
+        InstanceRecord newest = null;
+        for (RegistryRecord record : byName.getOrDefault(new RecordName(key, RecordName.Of.INSTANCE), List.of())) {
+            if (record instanceof InstanceRecord instance
+                    && isCancel(record)
+                    && (newest == null || instance.isNewerThan(newest))) {
+                newest = instance;
+            }
+        }
+        return newest;
+    }
+
+    private static boolean isCancel(RegistryRecord record) {
+        return record instanceof InstanceRecord instance && instance.reason() == TombstoneReason.CANCEL;
+    }
+
+    /**
+     * Whether a cancel did not have to remove a record: the node that cancelled did not know the record, and the
+     * tombstone was collected before the two could meet.
+     *
+     * @param collected tombstones written before this time may have been collected
+     */
+    boolean hadNotMet(InstanceRecord cancel, RegistryRecord shown, long collected) {
+        Vector known = knownToCancel.getOrDefault(cancel.dot(), Vector.EMPTY);
+        return writtenAt.getOrDefault(cancel.dot(), collected) <= collected && !known.covers(shown.dot());
+    }
+
+    /**
+     * Returns a write that the vector of {@code replica} covers, but that it neither holds nor has replaced or
+     * collected; null if there is none.
+     *
+     * @param collected tombstones written before this time may have been collected, so that no node knows them
+     */
+    @Nullable
+    Dot unsound(Replica replica, long collected) {
+        Vector vector = replica.protocol().vector();
+        Map<String, Long> retired = replica.protocol().summary().retired();
+        Map<RecordName, RegistryRecord> held = new HashMap<>();
+        for (RegistryRecord record : replica.protocol().records()) {
+            held.put(RecordName.of(record), record);
+        }
+        for (Map.Entry<RecordName, List<RegistryRecord>> writes : byName.entrySet()) {
+            RegistryRecord mine = held.get(writes.getKey());
+            for (RegistryRecord written : writes.getValue()) {
+                Dot dot = written.dot();
+                if (vector.covers(dot)
+                        && (mine == null || isNewer(written, mine))
+                        && !wasCollected(written, writes.getValue(), collected)
+                        && !wasRetired(written, writes.getValue(), retired)) {
+                    return dot;
+                }
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Whether the writer of this record, or of a newer one, is retired. All records of a retired writer count as
+     * deleted.
+     */
+    private static boolean wasRetired(RegistryRecord written, List<RegistryRecord> all, Map<String, Long> retired) {
+        return !retired.isEmpty()
+                && all.stream()
+                        .filter(other -> !isNewer(written, other))
+                        .map(other -> other.dot().writer())
+                        .anyMatch(writer -> writer.incarnation() <= retired.getOrDefault(writer.name(), -1L));
+    }
+
+    private boolean wasCollected(RegistryRecord written, List<RegistryRecord> all, long before) {
+        return all.stream()
+                .anyMatch(other -> !other.isLive()
+                        && !isNewer(written, other)
+                        && writtenAt.getOrDefault(other.dot(), before) <= before);
+    }
+
+    static boolean isNewer(RegistryRecord one, RegistryRecord other) {
+        return one instanceof InstanceRecord instance
+                ? instance.isNewerThan((InstanceRecord) other)
+                : ((OverrideRecord) one).isNewerThan((OverrideRecord) other);
+    }
+
+    /** Returns all writes for the key of this dot's record. */
+    String historyOf(Dot dot) {
+        for (Map.Entry<RecordName, List<RegistryRecord>> writes : byName.entrySet()) {
+            if (writes.getValue().stream().anyMatch(record -> record.dot().equals(dot))) {
+                return history(writes.getKey().key());
+            }
+        }
+        return "";
+    }
+
+    String history(InstanceKey key) {
+        StringBuilder text = new StringBuilder();
+        for (RecordName.Of of : RecordName.Of.values()) {
+            for (RegistryRecord record : byName.getOrDefault(new RecordName(key, of), List.of())) {
+                text.append("\n    ")
+                        .append(writtenAt.getOrDefault(record.dot(), 0L) / 1_000_000_000.0)
+                        .append(" s: ")
+                        .append(describe(record));
+            }
+        }
+        return text.toString();
+    }
+
+    static String describe(@Nullable RegistryRecord record) {
+        if (record instanceof InstanceRecord instance) {
+            return instance.dot() + " " + instance.version()
+                    + (instance.encoded() == null
+                            ? " " + instance.reason()
+                            : " " + instance.encoded().instance().metadata());
+        }
+        return String.valueOf(record);
+    }
+}

@@ -1,0 +1,98 @@
+package io.rollcall.replication.sim.scenario;
+
+import io.rollcall.replication.sim.Trace;
+import io.rollcall.replication.sim.rules.RuleBroken;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Runs seeds, each in its own kernel, with one thread for each processor. */
+public final class Seeds {
+    private static final int TAIL = 60;
+    private static final int LONGEST_LINE = 400;
+
+    private Seeds() {}
+
+    /** A seed that broke a rule. */
+    record Failure(long seed, RuleBroken broken) {
+        String explained() {
+            return Seeds.explained(seed, trace -> Scenario.run(seed, trace)) + "\nreplay: " + replay(seed);
+        }
+    }
+
+    /** Runs a failed seed again, and returns the broken rule and the last events before. */
+    public static String explained(long seed, Consumer<Trace> run) {
+        Trace trace = Trace.keeping(TAIL);
+        String again = "a rule, and did not when it was run again: the run depends on something beside the seed";
+        try {
+            run.accept(trace);
+        } catch (RuleBroken | RuntimeException second) {
+            again = String.valueOf(second.getMessage());
+        }
+        StringBuilder text = new StringBuilder("seed " + seed + " broke " + again);
+        for (String line : trace.tail()) {
+            text.append('\n').append(line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line);
+        }
+        return text.toString();
+    }
+
+    /**
+     * The combined result of many runs.
+     *
+     * @param counters the counters of all runs, added up
+     * @param failure the lowest seed that broke a rule, among those that were run
+     */
+    record Outcome(long runs, long events, long requests, Map<String, Long> counters, Optional<Failure> failure) {}
+
+    static String replay(long seed) {
+        return "mvn -pl replication -am test -Dtest=SimulatorTest -Dsurefire.failIfNoSpecifiedTests=false -Dseeds=1"
+                + " -Dseed=" + seed;
+    }
+
+    /** Runs the seeds until one breaks a rule. */
+    static Outcome run(long first, int count) {
+        AtomicReference<Failure> failure = new AtomicReference<>();
+        AtomicLong runs = new AtomicLong();
+        AtomicLong events = new AtomicLong();
+        AtomicLong requests = new AtomicLong();
+        int workers = Math.min(count, Runtime.getRuntime().availableProcessors());
+        AtomicLong next = new AtomicLong(first);
+        List<Map<String, Long>> counters = IntStream.range(0, workers)
+                .parallel()
+                .mapToObj(worker -> {
+                    Map<String, Long> mine = new TreeMap<>();
+                    for (long seed = next.getAndIncrement();
+                            seed < first + count && failure.get() == null;
+                            seed = next.getAndIncrement()) {
+                        try {
+                            Scenario.Report report = Scenario.run(seed, Trace.off());
+                            requireLongEnough(seed, report);
+                            report.counters().forEach((name, times) -> mine.merge(name, times, Long::sum));
+                            runs.incrementAndGet();
+                            events.addAndGet(report.events());
+                            requests.addAndGet(report.requests());
+                        } catch (RuleBroken broken) {
+                            Failure mineToo = new Failure(seed, broken);
+                            failure.accumulateAndGet(
+                                    mineToo, (one, other) -> one == null || other.seed < one.seed ? other : one);
+                        }
+                    }
+                    return mine;
+                })
+                .toList();
+        Map<String, Long> all = new TreeMap<>();
+        counters.forEach(each -> each.forEach((name, times) -> all.merge(name, times, Long::sum)));
+        return new Outcome(runs.get(), events.get(), requests.get(), all, Optional.ofNullable(failure.get()));
+    }
+
+    private static void requireLongEnough(long seed, Scenario.Report report) {
+        if (report.events() < 300 || report.seconds() < 900) {
+            throw new AssertionError("seed " + seed + " was over too soon: " + report);
+        }
+    }
+}

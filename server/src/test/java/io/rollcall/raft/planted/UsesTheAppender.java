@@ -1,0 +1,5 @@
+package io.rollcall.raft.planted;
+
+import org.apache.ratis.server.leader.LogAppender;
+
+public record UsesTheAppender(LogAppender appender) {}
