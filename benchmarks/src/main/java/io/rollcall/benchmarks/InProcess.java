@@ -5,8 +5,9 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.view.Answer;
@@ -57,7 +58,7 @@ public final class InProcess {
     }
 
     public void register(byte[] body) {
-        core.registry().register(EurekaJson.readRegistration(body, Fleet.DIRTY), RequestOrigin.CLIENT);
+        core.registry().apply(new Change.Register(EurekaJson.readRegistration(body, Fleet.DIRTY), null), Caller.NODE);
     }
 
     public void registerAll(Fleet fleet) {

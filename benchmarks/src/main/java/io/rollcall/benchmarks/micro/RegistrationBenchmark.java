@@ -9,8 +9,9 @@ import io.rollcall.client.model.Registration;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.server.registry.ChangeResult;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -58,7 +59,7 @@ public class RegistrationBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
-    public ChangeResult register(Node node) {
-        return node.node.registry().register(node.next(), RequestOrigin.CLIENT);
+    public Outcome register(Node node) {
+        return node.node.registry().apply(new Change.Register(node.next(), null), Caller.NODE);
     }
 }

@@ -5,6 +5,8 @@ import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Outcome;
 import java.util.OptionalLong;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
@@ -59,9 +61,7 @@ public class RenewalBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
-    public RequestOutcome registry(Node node, Place place) {
-        return node.node
-                .registry()
-                .renew(place.next(node.keys), OptionalLong.of(Fleet.DIRTY), null, RequestOrigin.CLIENT);
+    public Outcome registry(Node node, Place place) {
+        return node.node.registry().renew(place.next(node.keys), OptionalLong.of(Fleet.DIRTY), null, Caller.NODE);
     }
 }

@@ -101,6 +101,9 @@ public final class Replica {
     private final Parts parts;
     private volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
 
+    /** Who causes the present changes. Guarded by the lock. */
+    private Supplier<String> author = author(RequestOrigin.CLIENT);
+
     /** Creates a replica for a node that has no persistent entries. */
     public Replica(
             NodeId self,
@@ -174,6 +177,24 @@ public final class Replica {
 
     // Requests of clients
 
+    /** Runs requests under the lock, as one step. The name of their author is computed only if an event needs it. */
+    public <T> T onBehalfOf(Supplier<String> name, Supplier<T> requests) {
+        return lock.call(() -> {
+            Supplier<String> before = author;
+            author = name;
+            try {
+                return requests.get();
+            } finally {
+                author = before;
+            }
+        });
+    }
+
+    /** Names who causes the event that a listener receives; empty if the registry itself does. */
+    public String author() {
+        return lock.call(() -> author.get());
+    }
+
     /**
      * Registers an instance, or updates its statement. A registration with an older lastDirtyTimestamp only renews the
      * lease: the client's clock was set back, or the request was late.
@@ -182,18 +203,27 @@ public final class Replica {
      * @throws io.rollcall.client.model.InvalidInstanceException if the statement is too large for peers
      */
     public RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin) {
-        return register(incoming, origin, admission);
+        return onBehalfOf(author(origin), prepareRegistration(incoming, origin));
+    }
+
+    private static Supplier<String> author(RequestOrigin origin) {
+        return origin == RequestOrigin.EUREKA_PEER ? () -> "a Eureka server" : () -> "";
+    }
+
+    /** Encodes an instance without the lock, and returns the rest of {@link #register} for {@link #onBehalfOf}. */
+    public Supplier<RequestOutcome> prepareRegistration(RegisteredInstance incoming, RequestOrigin origin) {
+        return prepare(incoming, origin, admission);
     }
 
     /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
     public RequestOutcome registerReleased(RegisteredInstance released) {
-        return register(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED);
+        return prepare(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED).get();
     }
 
-    private RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits) {
+    private Supplier<RequestOutcome> prepare(RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return process(() -> clients.register(arriving, incoming, origin, limits));
+        return () -> process(() -> clients.register(arriving, incoming, origin, limits));
     }
 
     /**
@@ -208,16 +238,20 @@ public final class Replica {
      */
     public RequestOutcome renew(
             InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
-        RequestOutcome atHome = renewals.tryRenewAtHome(key, dirty, origin);
-        return atHome != null ? atHome : process(() -> renewals.renew(key, dirty, claimed, origin));
+        return renew(key, dirty, claimed, origin, author(origin));
     }
 
-    /**
-     * Renews a client's lease without the lock if this node is the home and the client sends nothing new. Otherwise
-     * returns false, and {@link #renew} must process the request.
-     */
-    public boolean tryRenewAtHome(InstanceKey key, OptionalLong dirty) {
-        return renewals.tryRenewAtHome(key, dirty, RequestOrigin.CLIENT) != null;
+    /** Renews on behalf of an author. */
+    public RequestOutcome renew(
+            InstanceKey key,
+            OptionalLong dirty,
+            @Nullable InstanceStatus claimed,
+            RequestOrigin origin,
+            Supplier<String> name) {
+        RequestOutcome atHome = renewals.tryRenewAtHome(key, dirty, origin);
+        return atHome != null
+                ? atHome
+                : onBehalfOf(name, () -> process(() -> renewals.renew(key, dirty, claimed, origin)));
     }
 
     /**
@@ -296,7 +330,7 @@ public final class Replica {
 
     /** Adopts a Eureka server's copy of an instance that is live here, if it is newer, and returns whether it was. */
     public boolean adoptNewer(RegisteredInstance theirs) {
-        return lock.call(() -> eureka.adoptNewer(theirs, admission));
+        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> eureka.adoptNewer(theirs, admission));
     }
 
     /**
@@ -304,7 +338,7 @@ public final class Replica {
      * only newer content counts. Persistent keys are ignored.
      */
     public EurekaComparison compare(RegisteredInstance theirs) {
-        return lock.call(() -> eureka.compare(theirs));
+        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> eureka.compare(theirs));
     }
 
     // Time

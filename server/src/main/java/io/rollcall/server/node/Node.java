@@ -26,7 +26,7 @@ import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.protocol.ProblemMapper;
-import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.view.IdleRecompressor;
 import io.rollcall.server.registry.watch.DeliveryTracker;
@@ -134,6 +134,11 @@ public final class Node implements NodeContext, AutoCloseable {
                                 new AccessControl(file, config, environment, app -> reader().instances(app) != null))
                         .orElse(null));
 
+        AccessControl access = http.access();
+        if (access != null) {
+            core.registry().permissions().enforce(access);
+        }
+
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -229,8 +234,8 @@ public final class Node implements NodeContext, AutoCloseable {
         }
     }
 
-    private boolean trusts(Caller caller) {
-        return parts.stream().anyMatch(part -> part.trusts(caller));
+    private boolean trusts(Sender sender) {
+        return parts.stream().anyMatch(part -> part.trusts(sender));
     }
 
     /** The hosts by which the key {@code peers} calls this node. Blocks. */

@@ -4,7 +4,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +107,7 @@ public interface Feature {
         }
 
         /** Whether the caller is a Eureka server that may replicate to this node. */
-        default boolean trusts(Caller caller) {
+        default boolean trusts(Sender sender) {
             return false;
         }
 

@@ -2,18 +2,11 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Durations;
-import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.server.platform.http.guard.Admission;
-import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.ProblemException;
-import io.rollcall.server.platform.http.route.ReplicationHeaders;
-import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Mode;
-import io.rollcall.server.registry.Registry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Parses query parameters and headers. Pure functions. */
@@ -42,8 +35,10 @@ public final class Parameters {
     }
 
     /** Parses the parameter {@link #EPHEMERAL}. */
-    public static Optional<Mode> mode(@Nullable String ephemeral) {
-        return flag(EPHEMERAL, ephemeral).map(is -> is ? Mode.EPHEMERAL : Mode.PERSISTENT);
+    public static @Nullable Mode mode(@Nullable String ephemeral) {
+        return flag(EPHEMERAL, ephemeral)
+                .map(is -> is ? Mode.EPHEMERAL : Mode.PERSISTENT)
+                .orElse(null);
     }
 
     public static Optional<Boolean> flag(String parameter, @Nullable String value) {
@@ -73,19 +68,5 @@ public final class Parameters {
             }
         }
         throw ProblemException.badRequest(parameter + " must be one of UP, DOWN, STARTING, OUT_OF_SERVICE, UNKNOWN");
-    }
-
-    /** The origin of a request. A replication header marks a Eureka server. */
-    public static RequestOrigin origin(Registry registry, Request request) {
-        return ReplicationHeaders.mark(request.getRequest())
-                ? registry.eurekaPeers().origin(caller(request))
-                : RequestOrigin.CLIENT;
-    }
-
-    public static Caller caller(Request request) {
-        return new Caller(
-                ClientAddress.of(request.getRequest().getConnection()),
-                request.getHeader("Authorization"),
-                Admission.identity(request.getRequest()));
     }
 }

@@ -2,11 +2,9 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;
-import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
-import io.rollcall.server.registry.PeerRefusedException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
@@ -30,12 +28,6 @@ public final class ProblemMapper implements ExceptionMapper<Throwable>, Containe
         }
         if (thrown instanceof ProblemException refused) {
             return refused.problem().response();
-        }
-        if (thrown instanceof PeerRefusedException) {
-            return new Problem(403, "Not a known peer", String.valueOf(thrown.getMessage())).response();
-        }
-        if (thrown instanceof RegistryFullException) {
-            return Problem.registryFull(String.valueOf(thrown.getMessage())).response();
         }
         if (thrown instanceof WebApplicationException known) {
             return known(known.getResponse());

@@ -1,17 +1,52 @@
 package io.rollcall.server.registry;
 
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
 import java.net.InetAddress;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows of a caller: the address of its connection, and its Authorization header.
+ * The sender of a request, as its protocol has verified it.
  *
- * @param identity the name and role that the access file gives it; null without access file, or if it has no line there
+ * @param identity its line in the access file; null for an anonymous caller, and on a node without an access file
+ * @param address the remote address of its connection; null for {@link #NODE}
+ * @param protocol a name for the history, such as {@code Nacos}
+ * @param request describes the request for the audit log; called only before {@link Registry#apply} returns
  */
-public record Caller(@Nullable InetAddress address, @Nullable String authorization, @Nullable Identity identity) {
-    @Override
-    public String toString() {
-        return "caller at " + address;
+public record Caller(
+        RequestOrigin origin,
+        @Nullable Identity identity,
+        @Nullable InetAddress address,
+        String protocol,
+        Supplier<String> request) {
+
+    public static final String HTTP = "HTTP";
+
+    /** This process. It has all rights, and the history names no author. */
+    public static final Caller NODE =
+            new Caller(RequestOrigin.CLIENT, new Identity("node", Role.ADMIN, List.of()), null, "", () -> "");
+
+    /** A client of a protocol whose requests have no path. */
+    public static Caller client(String protocol, @Nullable Identity identity, InetAddress address) {
+        return new Caller(RequestOrigin.CLIENT, identity, address, protocol, () -> protocol + " request");
+    }
+
+    public boolean isEurekaServer() {
+        return origin == RequestOrigin.EUREKA_PEER;
+    }
+
+    /** The caller's name in the history of an instance. */
+    public String author() {
+        if (address == null) {
+            return "";
+        }
+        String sender = (identity == null ? "" : identity.name() + " at ") + address.getHostAddress();
+        if (isEurekaServer()) {
+            return "the Eureka server " + sender;
+        }
+        return protocol.equals(HTTP) ? sender : sender + " over " + protocol;
     }
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.client.wire.WritableText;
 import io.rollcall.server.registry.health.spec.CheckSpec;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
@@ -51,6 +52,7 @@ public record ConsistencyRules(List<String> persistentApplications) {
 
     /** The persistent form of an instance: the metadata has the mode and the address that registered it. */
     static Instance persistent(Instance instance, @Nullable InetAddress registrar) {
+        requireSound(instance);
         Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
         metadata.put(MARK, "false");
         if (registrar == null) {
@@ -62,10 +64,16 @@ public record ConsistencyRules(List<String> persistentApplications) {
     }
 
     /** The persistent form of an instance from a backup. Its metadata already has the address that registered it. */
-    static Instance restored(Instance instance) {
+    public static Instance restored(Instance instance) {
+        requireSound(instance);
         Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
         metadata.put(MARK, "false");
         return instance.withMetadata(metadata);
+    }
+
+    private static void requireSound(Instance instance) {
+        WritableText.requirePairs("metadata", instance.metadata());
+        CheckSpec.requireSound(instance.metadata());
     }
 
     /** Removes a mark for the persistent mode, because readers would believe it. */
@@ -79,8 +87,13 @@ public record ConsistencyRules(List<String> persistentApplications) {
         return instance.withMetadata(metadata);
     }
 
-    /** Rejects metadata changes that would change the mode or the registrar of an instance. */
-    static void requireUnmarked(Map<String, String> pairs) {
+    /** Rejects invalid names, and pairs that would change the mode or the registrar of an instance. */
+    static void requireSettable(Map<String, String> pairs) {
+        for (String name : pairs.keySet()) {
+            if (name.isBlank() || name.equals("@class")) {
+                throw new InvalidInstanceException("'" + name + "' is not a valid metadata name");
+            }
+        }
         for (String reserved : List.of(MARK, CheckSpec.REGISTERED_FROM)) {
             if (pairs.containsKey(reserved)) {
                 throw new InvalidInstanceException("the metadata entry " + reserved

@@ -2,107 +2,86 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.health.spec.CheckSpec;
-import io.rollcall.server.registry.history.ChangeAuthor;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Changes of persistent entries, and of the mode of an instance. Thread-safe. */
-public final class PersistentOperations {
+/** Proposes changes of persistent entries, and of the mode of an instance, to the log. Thread-safe. */
+record PersistentOperations(Replica replica, PersistentEntries entries) {
+
     private static final String IS_EPHEMERAL =
-            "an ephemeral instance of this id lives: a persistent registration of it is refused; cancel it, or change"
+            "an ephemeral instance has this id, so a persistent registration of it is refused; cancel it, or change"
                     + " its mode with POST /api/v1/instances/{app}/{id}/mode?ephemeral=false";
 
-    private final Replica replica;
-    private final PersistentEntries entries;
-
-    PersistentOperations(Replica replica, PersistentEntries entries) {
-        this.replica = replica;
-        this.entries = entries;
+    Outcome apply(Change change, Precondition precondition, Caller caller) {
+        InstanceKey key = change.key();
+        Namespace.shown(key).requireAddressable();
+        if (precondition instanceof Precondition.Registered) {
+            return new Outcome.Refused(
+                    Outcome.Reason.WRONG_MODE, "a persistent entry has no lastDirtyTimestamp to compare");
+        }
+        if (!entries.holds(key) && replica.get(key) != null) {
+            return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_EPHEMERAL);
+        }
+        if (change instanceof Change.PutMetadata put) {
+            CheckSpec.requireNone(put.pairs());
+            return pending(entries.putMetadata(key, put.pairs(), caller.author()));
+        }
+        return pending(entries.propose(command(change, precondition, caller), caller.author()));
     }
 
-    public static Instance committed(Instance instance, @Nullable InetAddress registrar) {
-        requireSound(instance);
-        return ConsistencyRules.persistent(instance, registrar);
+    private static Command command(Change change, Precondition precondition, Caller caller) {
+        Expected expected = precondition instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;
+        if (change instanceof Change.Register register) {
+            Instance instance = ConsistencyRules.persistent(register.incoming().instance(), caller.address());
+            boolean mustExist = precondition instanceof Precondition.Entry && !expected.equals(Expected.ABSENT);
+            return mustExist ? Command.update(instance, expected) : Command.register(instance, expected);
+        } else if (change instanceof Change.Restore restore) {
+            return Command.register(ConsistencyRules.restored(restore.instance()), expected);
+        } else if (change instanceof Change.Cancel) {
+            return new Command.Cancel(change.key(), expected);
+        } else if (change instanceof Change.SetStatus set) {
+            return new Command.SetOverride(set.key(), set.status(), expected);
+        } else if (change instanceof Change.ClearStatus) {
+            return new Command.ClearOverride(change.key(), expected);
+        }
+        throw new IllegalArgumentException("no command for " + change);
     }
 
-    /** Same as {@link #committed}, for an instance from a backup: the caller did not register it. */
-    public static Instance restored(Instance instance) {
-        requireSound(instance);
-        return ConsistencyRules.restored(instance);
-    }
-
-    private static void requireSound(Instance instance) {
-        WritableText.requirePairs("metadata", instance.metadata());
-        CheckSpec.requireSound(instance.metadata());
-    }
-
-    public ChangeResult propose(Command command) {
-        return proposeUnlessEphemeral(command.key().requireAddressable(), () -> command);
-    }
-
-    ChangeResult register(Instance instance, @Nullable InetAddress registrar) {
-        return proposeUnlessEphemeral(
-                instance.key(), () -> Command.register(committed(instance, registrar), Expected.ANYTHING));
-    }
-
-    /** The command of a registration; null if an ephemeral instance of this id lives. */
-    @Nullable
-    Command registration(Instance instance, @Nullable InetAddress registrar) {
-        return isEphemeral(instance.key()) ? null : Command.register(committed(instance, registrar), Expected.ANYTHING);
-    }
-
-    private boolean isEphemeral(InstanceKey key) {
-        return !entries.holds(key) && replica.get(key) != null;
-    }
-
-    private ChangeResult proposeUnlessEphemeral(InstanceKey key, Supplier<Command> command) {
-        return isEphemeral(key)
-                ? new ChangeResult.WrongMode(IS_EPHEMERAL)
-                : new ChangeResult.Persistent(entries.propose(command.get()));
-    }
-
-    /**
-     * Changes the mode of an instance and keeps its registration, except for the registrar's address: the caller did
-     * not choose the target of health checks.
-     */
-    public ChangeResult changeMode(InstanceKey key, Mode mode) {
-        return afterCatchUp(key, () -> {
-            PersistentEntry entry = entries.entry(key);
-            if (entry != null) {
-                return mode == Mode.PERSISTENT
-                        ? new ChangeResult.Ephemeral(RequestOutcome.DONE)
-                        : new ChangeResult.Persistent(entries.release(entry, ConsistencyRules::ephemeral));
-            }
-            LiveInstance live = replica.get(key);
-            if (live == null || mode == Mode.EPHEMERAL) {
-                return new ChangeResult.Ephemeral(live == null ? RequestOutcome.NOT_FOUND : RequestOutcome.DONE);
-            }
-            Instance adopted = committed(live.encoded().instance(), null);
-            return new ChangeResult.Persistent(entries.propose(Command.adopt(adopted)));
-        });
+    /** A new entry gets no registrar's address, because the caller did not choose the target of health checks. */
+    Outcome setMode(InstanceKey key, Mode mode, Caller caller) {
+        PersistentEntry entry = entries.entry(key);
+        if (entry != null) {
+            return mode == Mode.PERSISTENT
+                    ? new Outcome.Done()
+                    : pending(entries.release(entry, ConsistencyRules::ephemeral, caller.author()));
+        }
+        LiveInstance live = replica.get(key);
+        if (live == null || mode == Mode.EPHEMERAL) {
+            return live == null ? new Outcome.NotFound() : new Outcome.Done();
+        }
+        Instance adopted = ConsistencyRules.persistent(live.encoded().instance(), null);
+        return pending(entries.propose(Command.adopt(adopted), caller.author()));
     }
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */
-    ChangeResult afterCatchUp(InstanceKey key, Supplier<ChangeResult> decision) {
+    Outcome afterCatchUp(InstanceKey key, Supplier<Outcome> decision) {
         if (entries.store() == null || entries.holds(key) || replica.has(key)) {
             return decision.get();
         }
-        Supplier<ChangeResult> later = ChangeAuthor.carriedBy(decision);
-        return new ChangeResult.Later(entries.barrier()
-                .thenApply(read -> read instanceof ProposeResult.Committed
-                        ? later.get()
-                        : new ChangeResult.Persistent(CompletableFuture.completedFuture(read))));
+        return new Outcome.Pending(entries.barrier()
+                .thenApply(read -> read instanceof ProposeResult.Committed ? decision.get() : Outcome.of(read)));
+    }
+
+    private static Outcome pending(CompletableFuture<ProposeResult> proposal) {
+        return new Outcome.Pending(proposal.thenApply(Outcome::of));
     }
 }

@@ -1,32 +1,29 @@
 package io.rollcall.server.registry;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.raft.entry.Command;
-import io.rollcall.raft.entry.Expected;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.registry.health.spec.CheckSpec;
+import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Validates changes and passes them to the replica or to the log of persistent entries. Thread-safe. */
+/**
+ * The only way to write, for every protocol. It checks the caller's rights, and passes a change to the replica of
+ * ephemeral instances or to the log of persistent entries. All keys have their stored form. Thread-safe.
+ */
 public final class Registry {
-    /** The answer to a Eureka peer that changes a persistent id: success, without effect. */
-    private static final ChangeResult IGNORED = new ChangeResult.Ephemeral(RequestOutcome.DONE);
 
     private static final String IS_PERSISTENT =
             "this id is persistent: an ephemeral registration of it is refused; register it with ephemeral=false, or"
@@ -35,7 +32,9 @@ public final class Registry {
     private final Replica replica;
     private final PersistentEntries entries;
     private final ConsistencyRules rules;
+    private final EphemeralOperations ephemeral;
     private final PersistentOperations persistent;
+    private final Permissions permissions = new Permissions();
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
     private final HeapBudget budget;
@@ -44,28 +43,176 @@ public final class Registry {
             Replica replica,
             PersistentEntries entries,
             ConsistencyRules rules,
-            Predicate<Caller> trust,
+            Predicate<EurekaPeerRequests.Sender> trust,
             InstanceHistory history,
             HeapBudget budget) {
         this.budget = budget;
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
+        this.ephemeral = new EphemeralOperations(replica);
         this.persistent = new PersistentOperations(replica, entries);
         this.eurekaPeers = new EurekaPeerRequests(trust);
         this.history = history;
     }
 
-    public Replica replica() {
-        return replica;
+    /**
+     * Applies a change if the caller may make it. Never waits for the log or the network.
+     *
+     * @throws InvalidInstanceException if the change is malformed; the message is for the caller
+     */
+    public Outcome apply(Change change, Caller caller) {
+        Outcome refusal = permissions.refusal(caller, change, this::get);
+        if (refusal != null) {
+            return refusal;
+        }
+        if (change instanceof Change.Register register) {
+            return register(register, caller);
+        } else if (change instanceof Change.Cancel cancel) {
+            return change(cancel, cancel.mode(), cancel.precondition(), caller);
+        } else if (change instanceof Change.SetStatus set) {
+            return change(set, set.mode(), set.precondition(), caller);
+        } else if (change instanceof Change.ClearStatus clear) {
+            return change(clear, clear.mode(), clear.precondition(), caller);
+        } else if (change instanceof Change.PutMetadata put) {
+            ConsistencyRules.requireSettable(put.pairs());
+            return change(put, null, Precondition.NONE, caller);
+        } else if (change instanceof Change.SetMode move) {
+            return persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
+        }
+        return persistent.apply(change, ((Change.Restore) change).precondition(), caller);
     }
 
-    public PersistentEntries entries() {
-        return entries;
+    private Outcome register(Change.Register register, Caller caller) {
+        InstanceKey key = register.key();
+        Namespace.shown(key).requireAddressable();
+        if (caller.isEurekaServer()) {
+            return fromEurekaServer(register, caller);
+        }
+        if (mode(register) == Mode.PERSISTENT) {
+            return persistent.apply(register, register.precondition(), caller);
+        }
+        if (entries.holds(key) && !(register.precondition() instanceof Precondition.Entry)) {
+            history.add(
+                    key,
+                    EventType.CONFLICT,
+                    "is persistent, so an ephemeral registration was refused",
+                    caller.author());
+            return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_PERSISTENT);
+        }
+        return ephemeral.apply(register, register.precondition(), caller);
     }
 
-    public PersistentOperations persistent() {
-        return persistent;
+    /** A Eureka server holds leases, so its instances are ephemeral. Its change of a persistent id has no effect. */
+    private Outcome fromEurekaServer(Change change, Caller caller) {
+        return entries.holds(change.key()) ? new Outcome.Done() : ephemeral.apply(change, Precondition.NONE, caller);
+    }
+
+    /** Changes an existing instance. */
+    private Outcome change(Change change, @Nullable Mode asked, Precondition precondition, Caller caller) {
+        InstanceKey key = change.key();
+        if (caller.isEurekaServer()) {
+            return fromEurekaServer(change, caller);
+        }
+        if (asked == null && precondition instanceof Precondition.None) {
+            return persistent.afterCatchUp(
+                    key,
+                    () -> entries.holds(key)
+                            ? persistent.apply(change, precondition, caller)
+                            : ephemeral.apply(change, precondition, caller));
+        }
+        // Only entries have versions, so such a request can concern an entry that this node has not received yet.
+        boolean wantsEntry = precondition instanceof Precondition.Entry;
+        if (asked == Mode.PERSISTENT || (asked == null && wantsEntry && (entries.holds(key) || get(key) == null))) {
+            return persistent.apply(change, precondition, caller);
+        }
+        return entries.holds(key) && !wantsEntry
+                ? new Outcome.Refused(
+                        Outcome.Reason.WRONG_MODE,
+                        Namespace.shown(key) + " is persistent; say ephemeral=false, or nothing")
+                : ephemeral.apply(change, precondition, caller);
+    }
+
+    /**
+     * Renews a lease; at the instance's home without a lock. The outcome is never pending. A persistent entry has no
+     * lease, and its renewal succeeds without effect.
+     *
+     * @param dirty the lastDirtyTimestamp that the caller knows
+     * @param claimed the override that a Eureka server has; null if none
+     */
+    public Outcome renew(InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, Caller caller) {
+        Outcome refusal = permissions.refusal(caller, key);
+        if (refusal != null) {
+            return refusal;
+        }
+        boolean isPersistent = entries.holds(key);
+        // The group may have released a persistent id without this node knowing yet. The home of the ephemeral instance
+        // then needs the renewal.
+        if (isPersistent && !replica.has(key)) {
+            return new Outcome.Done();
+        }
+        Outcome outcome = Outcome.of(replica.renew(key, dirty, claimed, caller.origin(), caller::author));
+        if (outcome instanceof Outcome.Conflict && !isPersistent) {
+            history.add(
+                    key,
+                    EventType.CONFLICT,
+                    "has an older lastDirtyTimestamp at a Eureka server, whose renewal was answered with 409",
+                    caller.author());
+        }
+        return isPersistent ? new Outcome.Done() : outcome;
+    }
+
+    /** The mode that a client's registration gets. */
+    public Mode mode(Change.Register register) {
+        return rules.mode(
+                Optional.ofNullable(register.mode()), register.incoming().instance());
+    }
+
+    public @Nullable LiveInstance get(InstanceKey key) {
+        LiveInstance entry = entries.get(key);
+        return entry != null ? entry : replica.get(key);
+    }
+
+    /** The persistent entry of a key, as this node has applied it. */
+    public @Nullable PersistentEntry entry(InstanceKey key) {
+        return entries.entry(key);
+    }
+
+    /** Succeeds once this node has applied every change that the log had committed before the call. */
+    public CompletableFuture<Outcome> catchUp() {
+        return entries.barrier().thenApply(Outcome::of);
+    }
+
+    /** The status that the health check of a persistent entry has found. */
+    public @Nullable InstanceStatus health(InstanceKey key) {
+        return entries.holds(key) ? replica.noted(key) : null;
+    }
+
+    public Optional<CheckState> check(InstanceKey key) {
+        return entries.check(key);
+    }
+
+    /** The number of instances in all namespaces. */
+    public int size() {
+        return replica.size() + entries.size();
+    }
+
+    public LeaseReport leases() {
+        return replica.leases();
+    }
+
+    /** The instances that stay listed although their leases have expired. */
+    public Protection protection() {
+        return replica.protection();
+    }
+
+    /** Evicts the held instances at the next tick, and hides those of silent nodes. */
+    public void releaseProtection() {
+        replica.releaseProtection();
+    }
+
+    public Permissions permissions() {
+        return permissions;
     }
 
     public EurekaPeerRequests eurekaPeers() {
@@ -78,161 +225,5 @@ public final class Registry {
 
     public HeapBudget budget() {
         return budget;
-    }
-
-    public ChangeResult register(RegisteredInstance incoming, RequestOrigin origin) {
-        return register(incoming, RegistrationOptions.NOTHING, origin);
-    }
-
-    /** Instances from Eureka servers are always ephemeral, because that server holds their lease and ends it. */
-    public ChangeResult register(RegisteredInstance incoming, RegistrationOptions asked, RequestOrigin origin) {
-        InstanceKey key = incoming.key().requireAddressable();
-        boolean isPersistent = entries.holds(key);
-        if (origin == RequestOrigin.EUREKA_PEER) {
-            return isPersistent ? IGNORED : registerEphemeral(incoming, origin);
-        }
-        Mode mode = rules.mode(asked.mode(), incoming.instance());
-        if (mode == Mode.EPHEMERAL) {
-            if (isPersistent) {
-                history.add(key, EventType.CONFLICT, "is persistent, so an ephemeral registration was refused");
-                return new ChangeResult.WrongMode(IS_PERSISTENT);
-            }
-            return registerEphemeral(
-                    new RegisteredInstance(ConsistencyRules.ephemeral(incoming.instance()), incoming.registration()),
-                    origin);
-        }
-        return persistent.register(incoming.instance(), asked.registrar());
-    }
-
-    /**
-     * Fast path for clients. If it returns false, nothing was changed, and {@link #register} gives the answer.
-     *
-     * @throws io.rollcall.replication.replica.state.RegistryFullException if a limit refuses the instance
-     */
-    public boolean registerEphemeral(RegisteredInstance incoming) {
-        InstanceKey key = incoming.key().requireAddressable();
-        return !entries.holds(key)
-                && rules.mode(Optional.empty(), incoming.instance()) == Mode.EPHEMERAL
-                && replica.register(incoming, RequestOrigin.CLIENT) instanceof RequestOutcome.Done;
-    }
-
-    /**
-     * Fast path for clients: the command of a persistent registration, for {@link PersistentEntries#propose}; null if
-     * {@link #register} must give the answer.
-     */
-    public @Nullable Command persistentRegistration(Instance instance, RegistrationOptions asked) {
-        instance.key().requireAddressable();
-        return mode(instance, asked) == Mode.PERSISTENT ? persistent.registration(instance, asked.registrar()) : null;
-    }
-
-    private ChangeResult registerEphemeral(RegisteredInstance incoming, RequestOrigin origin) {
-        return new ChangeResult.Ephemeral(replica.register(incoming, origin));
-    }
-
-    /** Renews a lease. A persistent entry has none: its renewal succeeds without effect. */
-    public RequestOutcome renew(
-            InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
-        if (entries.holds(key)) {
-            if (replica.has(key)) {
-                // The group may have released the id without this node knowing yet. The home of the ephemeral instance
-                // needs the renewal.
-                replica.renew(key, dirty, claimed, origin);
-            }
-            return RequestOutcome.DONE;
-        }
-        RequestOutcome outcome = replica.renew(key, dirty, claimed, origin);
-        if (outcome instanceof RequestOutcome.Conflict) {
-            history.add(
-                    key,
-                    EventType.CONFLICT,
-                    "has an older lastDirtyTimestamp at a Eureka server, whose renewal was answered with 409");
-        }
-        return outcome;
-    }
-
-    /** Fast path for clients. If it returns false, nothing was changed, and {@link #renew} gives the answer. */
-    public boolean tryRenewAtHome(InstanceKey key, OptionalLong dirty) {
-        return entries.holds(key) ? !replica.has(key) : replica.tryRenewAtHome(key, dirty);
-    }
-
-    /** Requests from Eureka servers never wait for the log, because they concern ephemeral instances only. */
-    private ChangeResult afterCatchUp(InstanceKey key, RequestOrigin origin, Supplier<ChangeResult> decision) {
-        return origin == RequestOrigin.EUREKA_PEER ? decision.get() : persistent.afterCatchUp(key, decision);
-    }
-
-    /** Changes the ephemeral instance or the persistent entry. A Eureka server cannot change the latter. */
-    private ChangeResult change(
-            InstanceKey key, RequestOrigin origin, Supplier<RequestOutcome> ephemeral, Command command) {
-        return afterCatchUp(key, origin, () -> {
-            if (!entries.holds(key)) {
-                return new ChangeResult.Ephemeral(ephemeral.get());
-            }
-            return origin == RequestOrigin.EUREKA_PEER
-                    ? IGNORED
-                    : new ChangeResult.Persistent(entries.propose(command));
-        });
-    }
-
-    public ChangeResult cancel(InstanceKey key, RequestOrigin origin) {
-        return change(key, origin, () -> replica.cancel(key, origin), cancellation(key));
-    }
-
-    /** The command that cancels a persistent entry. */
-    public static Command cancellation(InstanceKey key) {
-        return new Command.Cancel(key, Expected.ANYTHING);
-    }
-
-    public ChangeResult setStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return change(
-                key,
-                origin,
-                () -> replica.setStatus(key, value, dirty, origin),
-                new Command.SetOverride(key, value, Expected.ANYTHING));
-    }
-
-    public ChangeResult clearStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return change(
-                key,
-                origin,
-                () -> replica.clearStatus(key, value, dirty, origin),
-                new Command.ClearOverride(key, Expected.ANYTHING));
-    }
-
-    public ChangeResult putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
-        pairs.forEach((name, value) -> {
-            if (name.isBlank() || name.equals("@class")) {
-                throw new InvalidInstanceException("'" + name + "' is not a valid metadata name");
-            }
-        });
-        ConsistencyRules.requireUnmarked(pairs);
-        return afterCatchUp(key, origin, () -> putMetadataOfKnown(key, pairs, origin));
-    }
-
-    private ChangeResult putMetadataOfKnown(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
-        if (!entries.holds(key)) {
-            return new ChangeResult.Ephemeral(replica.putMetadata(key, pairs, origin));
-        }
-        if (origin == RequestOrigin.EUREKA_PEER) {
-            return IGNORED;
-        }
-        CheckSpec.requireNone(pairs);
-        return new ChangeResult.Persistent(entries.putMetadata(key, pairs));
-    }
-
-    public Mode mode(Instance instance, RegistrationOptions asked) {
-        return rules.mode(asked.mode(), instance);
-    }
-
-    public @Nullable LiveInstance get(InstanceKey key) {
-        LiveInstance persistent = entries.get(key);
-        return persistent != null ? persistent : replica.get(key);
-    }
-
-    public @Nullable InstanceStatus health(InstanceKey key) {
-        return entries.holds(key) ? replica.noted(key) : null;
-    }
-
-    public int size() {
-        return replica.size() + entries.size();
     }
 }

@@ -10,6 +10,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -65,7 +66,7 @@ public record RegistryCore(
      * @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before
      */
     public static RegistryCore create(
-            Config config, NodeId self, Environment env, Predicate<Caller> trust, BooleanSupplier mayBeRead) {
+            Config config, NodeId self, Environment env, Predicate<Sender> trust, BooleanSupplier mayBeRead) {
         HeapBudget budget = new HeapBudget(env.heapBytes);
         ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
         InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));

@@ -11,9 +11,9 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import java.util.function.Consumer;
 
 /**
  * The limits of the registry, for ephemeral instances and persistent entries together: their number, their share of the
@@ -28,16 +28,20 @@ public final class RegistryLimits implements GrowthLimits {
 
     private final Replica replica;
     private final PersistentEntries entries;
-    private final InstanceHistory history;
+    private final Consumer<InstanceKey> refused;
     private final HeapBudget budget;
     private final int maxInstances;
     private final int maxDocumentKib;
 
     private RegistryLimits(
-            Config config, HeapBudget budget, Replica replica, PersistentEntries entries, InstanceHistory history) {
+            Config config,
+            HeapBudget budget,
+            Replica replica,
+            PersistentEntries entries,
+            Consumer<InstanceKey> refused) {
         this.replica = replica;
         this.entries = entries;
-        this.history = history;
+        this.refused = refused;
         this.budget = budget;
         this.maxInstances = config.get(Keys.LIMIT_INSTANCES);
         this.maxDocumentKib = config.get(Keys.LIMIT_DOCUMENT);
@@ -46,10 +50,12 @@ public final class RegistryLimits implements GrowthLimits {
     /** Makes both stores report to the budget, and ask the limits before they grow. */
     public static void enforce(
             Config config, HeapBudget budget, Replica replica, PersistentEntries entries, InstanceHistory history) {
-        RegistryLimits limits = new RegistryLimits(config, budget, replica, entries, history);
+
         budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
-        replica.limitBy(limits);
-        entries.limitBy(limits);
+        replica.limitBy(
+                new RegistryLimits(config, budget, replica, entries, key -> history.refused(key, replica.author())));
+        // The entries record their own refusals, because they know the author.
+        entries.limitBy(new RegistryLimits(config, budget, replica, entries, key -> {}));
     }
 
     @Override
@@ -75,7 +81,7 @@ public final class RegistryLimits implements GrowthLimits {
     }
 
     private RegistryFullException refusal(InstanceKey key, String why) {
-        history.add(key, EventType.REFUSED, "could not register, because the registry is full");
+        refused.accept(key);
         return new RegistryFullException(why);
     }
 

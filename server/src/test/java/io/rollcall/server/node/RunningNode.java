@@ -3,9 +3,10 @@ package io.rollcall.server.node;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
 import io.rollcall.testkit.HttpTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,7 +68,7 @@ public class RunningNode implements HttpTarget, AutoCloseable {
 
     public void register(RegisteredInstance... instances) {
         for (RegisteredInstance instance : instances) {
-            node.registry().register(instance, RequestOrigin.CLIENT);
+            node.registry().apply(new Change.Register(instance, null), Caller.NODE);
         }
     }
 

@@ -4,8 +4,9 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -71,9 +72,9 @@ final class SampleInstance {
         }
         if (phase != Phase.AWAY && now >= nextRenewal) {
             nextRenewal = now + renewalNanos;
-            RequestOutcome outcome = registry.renew(
-                    stated.key(), OptionalLong.of(stated.lastDirtyTimestamp()), null, RequestOrigin.CLIENT);
-            if (outcome instanceof RequestOutcome.NotFound) {
+            Outcome outcome =
+                    registry.renew(stated.key(), OptionalLong.of(stated.lastDirtyTimestamp()), null, Caller.NODE);
+            if (outcome instanceof Outcome.NotFound) {
                 register(now);
             }
         }
@@ -100,15 +101,17 @@ final class SampleInstance {
         Phase left = phase;
         phase = entered;
         switch (entered) {
-            case AWAY -> registry.cancel(stated.key(), RequestOrigin.CLIENT);
+            case AWAY -> registry.apply(new Change.Cancel(stated.key()), Caller.NODE);
             case STARTING -> state(InstanceStatus.STARTING, now);
             case DOWN -> state(InstanceStatus.DOWN, now);
             case TAKEN_OUT ->
-                registry.setStatus(
-                        stated.key(), InstanceStatus.OUT_OF_SERVICE, OptionalLong.empty(), RequestOrigin.CLIENT);
+                registry.apply(
+                        new Change.SetStatus(stated.key(), InstanceStatus.OUT_OF_SERVICE, OptionalLong.empty()),
+                        Caller.NODE);
             case UP -> {
                 if (left == Phase.TAKEN_OUT) {
-                    registry.clearStatus(stated.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
+                    registry.apply(
+                            new Change.ClearStatus(stated.key(), InstanceStatus.UP, OptionalLong.empty()), Caller.NODE);
                 } else if (left == Phase.UP) {
                     changeMetadataOrCrash(now);
                 } else {
@@ -141,7 +144,7 @@ final class SampleInstance {
 
     private void register(long now) {
         nextRenewal = now + renewalNanos;
-        registry.register(new RegisteredInstance(stated, Registration.NONE), RequestOrigin.CLIENT);
+        registry.apply(new Change.Register(new RegisteredInstance(stated, Registration.NONE), null), Caller.NODE);
     }
 
     private long seconds(int least, int most) {

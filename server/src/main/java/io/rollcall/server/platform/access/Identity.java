@@ -2,27 +2,45 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who a caller is, and what it may do.
  *
  * @param patterns the applications that a {@link Role#REGISTER} may change, see {@link ApplicationPattern}; else empty
+ * @param namespaces patterns, in lower case, of the namespaces in which the role applies. Without any, {@code operate}
+ *     and {@code admin} apply everywhere, and the other roles in {@code public}
  */
-public record Identity(String name, Role role, List<String> patterns) {
+public record Identity(String name, Role role, List<String> patterns, List<String> namespaces) {
     private static final String ROLES = "read, register=PATTERNS, operate, eureka and admin";
     private static final int LONGEST_NAME = 128;
 
+    /** The end of a refusal names the application, and must not be cut off. */
+    private static final int LONGEST_PATTERNS = 100;
+
     public Identity {
         patterns = List.copyOf(patterns);
+        namespaces = List.copyOf(namespaces);
+        if (!namespaces.isEmpty() && (role == Role.ADMIN || role == Role.EUREKA)) {
+            throw new IllegalArgumentException(
+                    "only the roles read, register and operate can be limited to namespaces");
+        }
         if (patterns.isEmpty() == (role == Role.REGISTER)) {
             throw new IllegalArgumentException("the role register has patterns, and no other");
         }
     }
 
+    public Identity(String name, Role role, List<String> patterns) {
+        this(name, role, patterns, List.of());
+    }
+
     /**
-     * Parses a name and a role as they are written in the access file, for example {@code register=ORDERS*,CART}.
+     * Parses a name and a role as they are written in the access file, for example {@code register=ORDERS*,CART} or
+     * {@code register@dev,test=ORDERS*}.
      *
      * @throws IllegalArgumentException if one is not allowed; the message says what is
      */
@@ -36,6 +54,33 @@ public record Identity(String name, Role role, List<String> patterns) {
             throw new IllegalArgumentException("'" + Excerpt.of(name) + "' is no name; use 1 to " + LONGEST_NAME
                     + " characters without spaces and colons, and no # in front");
         }
+        // An application's name may contain an at sign, so the namespaces stand before the equals sign.
+        int equals = role.contains("=") ? role.indexOf('=') : role.length();
+        int at = role.substring(0, equals).indexOf('@');
+        return at < 0
+                ? parseRole(name, role)
+                : parseRole(name, role.substring(0, at) + role.substring(equals))
+                        .in(role.substring(at + 1, equals));
+    }
+
+    /**
+     * Returns this identity, limited to namespaces.
+     *
+     * @param list names with commas between, in which a star stands for any characters
+     * @throws IllegalArgumentException if a name is not allowed, or the role cannot be limited
+     */
+    public Identity in(String list) {
+        List<String> names = Stream.of(list.toLowerCase(Locale.ROOT).split(",", -1))
+                .map(String::strip)
+                .toList();
+        if (!names.stream().allMatch(each -> Namespace.isName(each.replace('*', '-')))) {
+            throw new IllegalArgumentException("'" + Excerpt.of(list) + "' is not a list of namespaces; write their"
+                    + " names with commas between, and * for any part of one: read@dev,team-* or register@dev=ORDERS");
+        }
+        return new Identity(name, role, patterns, names);
+    }
+
+    private static Identity parseRole(String name, String role) {
         String lower = role.toLowerCase(Locale.ROOT);
         return switch (lower) {
             case "read" -> new Identity(name, Role.READ, List.of());
@@ -76,8 +121,20 @@ public record Identity(String name, Role role, List<String> patterns) {
         };
     }
 
-    /** Whether this caller may change the instances of an application, whose name is given in upper case. */
-    public boolean mayChange(String app) {
+    /** Whether this caller's role applies in a namespace. Every role may read there. */
+    public boolean mayRead(Namespace namespace) {
+        if (namespaces.isEmpty()) {
+            return namespace.isPublic() || has(Role.OPERATE);
+        }
+        return namespaces.stream().anyMatch(pattern -> ApplicationPattern.matches(pattern, namespace.name()));
+    }
+
+    /** Whether this caller may change the instances of an application, given by its stored name. */
+    public boolean mayChange(String storedApp) {
+        if (!mayRead(Namespace.ofStored(storedApp))) {
+            return false;
+        }
+        String app = Namespace.shown(storedApp);
         if (role != Role.REGISTER) {
             return has(Role.REGISTER);
         }
@@ -89,9 +146,48 @@ public record Identity(String name, Role role, List<String> patterns) {
         return false;
     }
 
+    /** Explains why this caller may not read a namespace; null if it may. */
+    public @Nullable String refusalToRead(Namespace namespace) {
+        return mayRead(namespace)
+                ? null
+                : "'" + name + "' has no rights in the namespace " + namespace + ", only in "
+                        + (namespaces.isEmpty()
+                                ? "public"
+                                : Excerpt.of(String.join(",", namespaces), LONGEST_PATTERNS));
+    }
+
+    /** Explains why this caller may not change an application, given by its stored name; null if it may. */
+    public @Nullable String refusalToChange(String storedApp) {
+        if (mayChange(storedApp)) {
+            return null;
+        }
+        if (!has(Role.REGISTER)) {
+            return lacks(Role.REGISTER);
+        }
+        String outside = refusalToRead(Namespace.ofStored(storedApp));
+        return outside != null
+                ? outside
+                : "'" + name + "' may write " + patternText() + ", not " + Namespace.shown(storedApp);
+    }
+
+    /** Explains that this caller lacks a role. */
+    public String lacks(Role needed) {
+        return "this needs the role " + needed.name().toLowerCase(Locale.ROOT) + "; '" + name + "' has " + roleText();
+    }
+
+    /** The patterns for a message, shortened if necessary. */
+    String patternText() {
+        return Excerpt.of(String.join(",", patterns), LONGEST_PATTERNS);
+    }
+
+    /** The role with its namespaces, as it is written in front of the patterns. */
+    String scopedRole() {
+        return role.name().toLowerCase(Locale.ROOT) + (namespaces.isEmpty() ? "" : "@" + String.join(",", namespaces));
+    }
+
     /** The role as it is written in the access file. */
     public String roleText() {
-        String text = role.name().toLowerCase(Locale.ROOT);
+        String text = scopedRole();
         return patterns.isEmpty() ? text : text + "=" + String.join(",", patterns);
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,8 +20,7 @@ final class KnownCallers {
     private final Map<String, List<AccessFile.Entry>> chosen = new HashMap<>();
     private final Set<String> names = new HashSet<>();
 
-    /** The patterns of each name, except those that match every application. */
-    private final Map<String, Set<String>> specificPatterns = new HashMap<>();
+    private final Set<Identity> identities = new HashSet<>();
 
     /** At most a few for each line, because no others are right. */
     private final Map<HeaderHash, AccessFile.Entry> checked = new ConcurrentHashMap<>();
@@ -39,25 +39,22 @@ final class KnownCallers {
 
     private void add(Identity identity) {
         names.add(identity.name());
-        for (String pattern : identity.patterns()) {
-            if (pattern.chars().anyMatch(c -> c != '*')) {
-                specificPatterns
-                        .computeIfAbsent(identity.name(), unused -> new HashSet<>())
-                        .add(pattern);
-            }
-        }
+        identities.add(identity);
     }
 
     boolean hasName(String name) {
         return names.contains(name);
     }
 
-    /** Whether a name other than the caller's has a specific pattern for an application in upper case. */
-    boolean isReserved(String app, Identity caller) {
-        return specificPatterns.entrySet().stream()
-                .filter(owner -> !owner.getKey().equals(caller.name()))
-                .flatMap(owner -> owner.getValue().stream())
-                .anyMatch(pattern -> ApplicationPattern.matches(pattern, app));
+    /** Whether a name other than the caller's has a pattern for an application, other than one that matches all. */
+    boolean isReserved(String storedApp, Identity caller) {
+        Namespace namespace = Namespace.ofStored(storedApp);
+        String app = Namespace.shown(storedApp);
+        return identities.stream()
+                .filter(owner -> !owner.name().equals(caller.name()) && owner.mayRead(namespace))
+                .flatMap(owner -> owner.patterns().stream())
+                .anyMatch(pattern -> ApplicationPattern.matches(pattern, app)
+                        && pattern.chars().anyMatch(c -> c != '*'));
     }
 
     /**

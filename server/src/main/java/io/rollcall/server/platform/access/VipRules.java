@@ -1,12 +1,15 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +28,28 @@ public final class VipRules {
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());
+
+        /** Explains the refused VIPs. */
+        public String refusal(Identity caller) {
+            return "'" + caller.name() + "' may not use " + withRemedy(caller, refused);
+        }
+
+        /** Explains the tolerated VIPs. */
+        public String advice(Identity caller) {
+            return "access.strict-vips would refuse " + withRemedy(caller, tolerated);
+        }
+
+        private static String withRemedy(Identity caller, List<String> vips) {
+            String more = vips.size() == 1 ? "" : " and " + (vips.size() - 1) + " more";
+            String added = vips.stream().map(VipRules::upper).distinct().collect(Collectors.joining(","));
+            return "the virtual address " + Excerpt.of(vips.get(0)) + more
+                    + ". This line in the access file would permit it: " + caller.name() + " " + caller.scopedRole()
+                    + "="
+                    + caller.patternText() + "," + added + " SECRET";
+        }
     }
 
-    /** @param isRegistered tests whether an application has instances; the name is in upper case */
+    /** @param isRegistered tests whether an application has instances; it gets the stored name */
     VipRules(boolean isStrict, Credentials credentials, Predicate<String> isRegistered) {
         this.isStrict = isStrict;
         this.credentials = credentials;
@@ -35,33 +57,35 @@ public final class VipRules {
     }
 
     /** Only the role {@code register} has patterns. All others that may register may use every VIP. */
-    public Foreign check(Identity caller, Vips vips) {
+    public Foreign check(Identity caller, Namespace namespace, Vips vips) {
         if (caller.role() != Role.REGISTER) {
             return Foreign.NONE;
         }
         Set<String> outside = new LinkedHashSet<>();
-        addOutside(caller, vips.plain(), outside);
-        addOutside(caller, vips.secure(), outside);
+        addOutside(caller, namespace, vips.plain(), outside);
+        addOutside(caller, namespace, vips.secure(), outside);
         if (outside.isEmpty()) {
             return Foreign.NONE;
         }
         List<String> refused = new ArrayList<>();
         List<String> tolerated = new ArrayList<>();
         for (String vip : outside) {
-            boolean isRefused = isStrict || belongsToOthers(upper(vip), caller) || belongsToOthers(folded(vip), caller);
+            boolean isRefused = isStrict
+                    || belongsToOthers(namespace.stored(vip), caller)
+                    || belongsToOthers(namespace.stored(folded(vip)), caller);
             (isRefused ? refused : tolerated).add(vip);
         }
         return new Foreign(refused, tolerated);
     }
 
-    private static void addOutside(Identity caller, @Nullable String list, Set<String> outside) {
+    private static void addOutside(Identity caller, Namespace namespace, @Nullable String list, Set<String> outside) {
         if (list == null) {
             return;
         }
         for (String element : list.split(",", -1)) {
             // Some clients strip the elements of the list.
             String vip = element.strip();
-            if (!vip.isEmpty() && !caller.mayChange(upper(vip))) {
+            if (!vip.isEmpty() && !caller.mayChange(namespace.stored(vip))) {
                 outside.add(vip);
             }
         }

@@ -3,19 +3,17 @@ package io.rollcall.server.protocol.eureka;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.guard.BodyAccess;
-import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ChangeResponses;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.protocol.RequestBodies;
-import io.rollcall.server.registry.RegistrationOptions;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.view.Answer;
@@ -31,6 +29,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -54,34 +53,25 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Inst
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @Context Request request,
             byte[] body) {
-        RequestOrigin origin = Parameters.origin(registry, request);
+        Caller caller = HttpCallers.of(registry, request.getRequest());
         Rendering.Format format = RequestBodies.format(request);
         byte[] document = RequestBodies.document(request, body);
         RegisteredInstance incoming = format == Rendering.Format.XML
                 ? EurekaXml.readRegistration(document, wall.millis())
                 : EurekaJson.readRegistration(document, wall.millis());
+        Change change = registration(request.getRequest(), app, incoming, Parameters.mode(ephemeral));
+        return EurekaAnswers.onceSettled(registry.apply(change, caller), 204);
+    }
+
+    /** The change that a parsed registration asks for, also in the fast lane. */
+    static Change.Register registration(
+            HttpRequestPacket request, String app, RegisteredInstance incoming, @Nullable Mode mode) {
         String expected = InstanceKey.appName(app);
         if (!incoming.key().app().equals(expected)) {
             throw ProblemException.badRequest("Mismatched appName, expecting " + expected + " but was "
                     + incoming.key().app());
         }
-        BodyAccess.require(request.getRequest(), incoming.instance());
-        RegistrationOptions asked = new RegistrationOptions(
-                Parameters.mode(ephemeral), Parameters.caller(request).address());
-        return ChangeResponses.answer(registry.register(incoming, asked, origin), REGISTERED);
+        Admission.audit(request, incoming.key()::toString);
+        return new Change.Register(incoming, mode);
     }
-
-    private static final ChangeResponses.Conversion REGISTERED = new ChangeResponses.Conversion() {
-        @Override
-        public Response ephemeral(RequestOutcome outcome) {
-            return outcome instanceof RequestOutcome.NotReady not
-                    ? Problem.notReady(not.why()).response()
-                    : Response.noContent().build();
-        }
-
-        @Override
-        public Response committed(ProposeResult.Committed committed) {
-            return Response.noContent().build();
-        }
-    };
 }

@@ -2,17 +2,15 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ChangeResponses;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
-import io.rollcall.server.registry.ChangeResult;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.view.Rendering;
@@ -62,11 +60,16 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @QueryParam("overriddenstatus") @Nullable String overridden,
             @HeaderParam("Accept") @Nullable String accept,
             @Context Request request) {
-        RequestOrigin origin = Parameters.origin(registry, request);
+        Caller caller = HttpCallers.of(registry, request.getRequest());
         // Clients send any text here, also none. The registry uses the value only if a Eureka server sends it.
         InstanceStatus claimed =
                 overridden == null ? null : InstanceStatus.exact(overridden).orElse(null);
-        return answer(registry.renew(new InstanceKey(app, id), Parameters.dirty(dirty), claimed, origin), accept);
+        Outcome outcome = registry.renew(new InstanceKey(app, id), Parameters.dirty(dirty), claimed, caller);
+        if (outcome instanceof Outcome.Conflict newer) {
+            Rendering.Format format = Negotiation.instanceFormat(accept);
+            return Negotiation.response(409, reader.instance(newer.held(), format), format);
+        }
+        return EurekaAnswers.response(outcome, 200);
     }
 
     @DELETE
@@ -78,8 +81,8 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             fastPath = FastCancels.class)
     public CompletionStage<Response> cancel(
             @PathParam("app") String app, @PathParam("id") String id, @Context Request request) {
-        RequestOrigin origin = Parameters.origin(registry, request);
-        return answer(registry.cancel(new InstanceKey(app, id), origin));
+        Caller caller = HttpCallers.of(registry, request.getRequest());
+        return apply(new Change.Cancel(new InstanceKey(app, id)), caller);
     }
 
     @PUT
@@ -91,10 +94,10 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @QueryParam("value") @Nullable String value,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
             @Context Request request) {
-        RequestOrigin origin = Parameters.origin(registry, request);
+        Caller caller = HttpCallers.of(registry, request.getRequest());
         InstanceStatus status = Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return answer(registry.setStatus(new InstanceKey(app, id), status, stamp, origin));
+        return apply(new Change.SetStatus(new InstanceKey(app, id), status, stamp), caller);
     }
 
     @DELETE
@@ -106,10 +109,10 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @QueryParam("value") @Nullable String value,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
             @Context Request request) {
-        RequestOrigin origin = Parameters.origin(registry, request);
+        Caller caller = HttpCallers.of(registry, request.getRequest());
         InstanceStatus status = value == null ? InstanceStatus.UNKNOWN : Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return answer(registry.clearStatus(new InstanceKey(app, id), status, stamp, origin));
+        return apply(new Change.ClearStatus(new InstanceKey(app, id), status, stamp), caller);
     }
 
     @PUT
@@ -117,38 +120,13 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> putMetadata(
             @PathParam("app") String app, @PathParam("id") String id, @Context UriInfo uri, @Context Request request) {
-        RequestOrigin origin = Parameters.origin(registry, request);
+        Caller caller = HttpCallers.of(registry, request.getRequest());
         Map<String, String> pairs = new LinkedHashMap<>();
         uri.getQueryParameters().forEach((name, values) -> pairs.put(name, values.get(0)));
-        return answer(registry.putMetadata(new InstanceKey(app, id), pairs, origin));
+        return apply(new Change.PutMetadata(new InstanceKey(app, id), pairs), caller);
     }
 
-    private CompletionStage<Response> answer(ChangeResult decided) {
-        return ChangeResponses.answer(decided, new ChangeResponses.Conversion() {
-            @Override
-            public Response ephemeral(RequestOutcome outcome) {
-                return EurekaInstanceResource.this.answer(outcome, null);
-            }
-
-            @Override
-            public Response committed(ProposeResult.Committed committed) {
-                return Response.ok().build();
-            }
-        });
-    }
-
-    /** Answers 200 and 404 without a body, because clients would try to parse one. */
-    private Response answer(RequestOutcome outcome, @Nullable String accept) {
-        if (outcome instanceof RequestOutcome.Done) {
-            return Response.ok().build();
-        }
-        if (outcome instanceof RequestOutcome.Conflict newer) {
-            Rendering.Format format = Negotiation.instanceFormat(accept);
-            return Negotiation.response(409, reader.instance(newer.held(), format), format);
-        }
-        if (outcome instanceof RequestOutcome.NotReady not) {
-            return Problem.notReady(not.why()).response();
-        }
-        return Response.status(404).build();
+    private CompletionStage<Response> apply(Change change, Caller caller) {
+        return EurekaAnswers.onceSettled(registry.apply(change, caller), 200);
     }
 }

@@ -1,18 +1,21 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
+import io.rollcall.server.protocol.HttpCallers;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
-/** Answers plain requests to cancel a known instance, as {@link EurekaInstanceResource} would. */
+/** Parses plain requests to cancel a known instance, and makes the same change as {@link EurekaInstanceResource}. */
 record FastCancels(Registry registry) implements FastPath {
-    private static final Reply.Whole CANCELLED = Reply.empty(200);
 
     @Override
     public @Nullable Reply answer(HttpRequestPacket request, byte[] body, int mostBytes) {
@@ -23,17 +26,18 @@ record FastCancels(Registry registry) implements FastPath {
         }
         InstanceKey key =
                 PlainHead.instance(HeaderBytes.bytes(request.getRequestURIRef().getRequestURIBC()));
-        return key == null ? null : PlainChanges.by(request, () -> cancel(key));
-    }
-
-    private @Nullable Reply cancel(InstanceKey key) {
-        if (registry.entries().holds(key)) {
-            return PlainChanges.propose(registry, Registry.cancellation(key), CANCELLED);
+        LiveInstance held = key == null ? null : registry.get(key);
+        if (held == null) {
+            return null;
         }
-        // If this node steps back, the resource gives the reason.
-        return registry.replica().has(key)
-                        && registry.replica().cancel(key, RequestOrigin.CLIENT) instanceof RequestOutcome.Done
-                ? CANCELLED
-                : null;
+        Caller caller = HttpCallers.client(request);
+        if (held.lease().isPermanent()) {
+            return new Reply.Later(() -> registry.apply(new Change.Cancel(held.key()), caller)
+                    .settled()
+                    .thenApply(outcome -> EurekaAnswers.reply(outcome, EurekaAnswers.OK)));
+        }
+        // The instance may have changed its mode meanwhile. The resource then cancels the entry.
+        Change cancel = new Change.Cancel(held.key(), Mode.EPHEMERAL, Precondition.NONE);
+        return registry.apply(cancel, caller).isSuccess() ? EurekaAnswers.OK : null;
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -14,7 +15,7 @@ import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
 import org.jspecify.annotations.Nullable;
 
-/** Answers plain renewals from the bytes of their head, as {@link EurekaInstanceResource} would. */
+/** Parses plain renewals from the bytes of their head, and renews as {@link EurekaInstanceResource} does. */
 record FastRenewals(Registry registry) implements FastPath {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] DIRTY = "lastDirtyTimestamp".getBytes(StandardCharsets.US_ASCII);
@@ -28,8 +29,6 @@ record FastRenewals(Registry registry) implements FastPath {
 
     private static final long NOT_PLAIN = -2;
 
-    private static final Reply.Whole RENEWED = Reply.empty(200);
-
     @Override
     public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
         if (request.getContentLength() > 0 || !PlainHead.hasPlainHeaders(request.getHeaders(), false)) {
@@ -38,11 +37,11 @@ record FastRenewals(Registry registry) implements FastPath {
         InstanceKey key =
                 PlainHead.instance(HeaderBytes.bytes(request.getRequestURIRef().getRequestURIBC()));
         long dirty = dirty(request.getQueryStringDC());
-        return key != null
-                        && dirty != NOT_PLAIN
-                        && registry.tryRenewAtHome(key, dirty == ABSENT ? OptionalLong.empty() : OptionalLong.of(dirty))
-                ? RENEWED
-                : null;
+        if (key == null || dirty == NOT_PLAIN) {
+            return null;
+        }
+        OptionalLong stamp = dirty == ABSENT ? OptionalLong.empty() : OptionalLong.of(dirty);
+        return EurekaAnswers.reply(registry.renew(key, stamp, null, HttpCallers.client(request)), EurekaAnswers.OK);
     }
 
     /** The lastDirtyTimestamp of a query that has only the parameters of clients, each at most once. */

@@ -6,17 +6,17 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.InstanceDraft;
-import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.RegistryFullException;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.RequestBodies;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.view.RegistryReader;
@@ -50,7 +50,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
     @POST
     @RoutePolicy(role = Role.EUREKA, pool = WorkerPool.BATCHES, body = BodyLimit.BATCH)
     public Response batch(@Context Request request, byte[] body) {
-        RequestOrigin peer = registry.eurekaPeers().origin(Parameters.caller(request));
+        Caller peer = HttpCallers.eurekaServer(registry, request.getRequest());
         if (RequestBodies.format(request) != Rendering.Format.JSON) {
             throw new ProblemException(415, "Unsupported media type", "a batch is application/json");
         }
@@ -81,7 +81,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
     }
 
     /** @param registeredLast instances whose registration in this batch is newer than any cancel of them */
-    private Result carryOut(BatchItem item, RequestOrigin peer, Set<InstanceKey> registeredLast) {
+    private Result carryOut(BatchItem item, Caller peer, Set<InstanceKey> registeredLast) {
         try {
             return switch (item.action()) {
                 case REGISTER -> register(item, peer, registeredLast);
@@ -91,17 +91,18 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
                 case CANCEL ->
                     registeredLast.contains(item.key())
                             ? Result.OK
-                            : result(registry.cancel(item.key(), peer).ofPeer());
+                            : result(registry.apply(new Change.Cancel(item.key()), peer));
                 case STATUS_UPDATE ->
                     registry.get(item.key()) == null
                             ? Result.NOT_FOUND
-                            : result(registry.setStatus(item.key(), item.requiredStatus(), item.checkedDirty(), peer)
-                                    .ofPeer());
+                            : result(registry.apply(
+                                    new Change.SetStatus(item.key(), item.requiredStatus(), item.checkedDirty()),
+                                    peer));
                 case DELETE_STATUS_OVERRIDE ->
-                    result(registry.clearStatus(item.key(), item.fallbackStatus(), item.requiredDirty(), peer)
-                            .ofPeer());
+                    result(registry.apply(
+                            new Change.ClearStatus(item.key(), item.fallbackStatus(), item.requiredDirty()), peer));
             };
-        } catch (InvalidInstanceException | RegistryFullException refused) {
+        } catch (InvalidInstanceException refused) {
             log.debug("refused an item of a peer's batch: {}", words(refused));
             return Result.FAILED;
         } catch (RuntimeException fault) {
@@ -111,7 +112,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
         }
     }
 
-    private Result register(BatchItem item, RequestOrigin peer, Set<InstanceKey> registeredLast) {
+    private Result register(BatchItem item, Caller peer, Set<InstanceKey> registeredLast) {
         InstanceDraft draft = item.instance();
         if (draft == null) {
             throw new InvalidInstanceException("Register of " + item.key() + " has no instanceInfo");
@@ -130,8 +131,9 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
             log.warn("refused an instance in a peer's batch: {}", words(refused));
             return Result.OK;
         }
-        Result result = result(registry.register(incoming, peer).ofPeer());
-        if (draft.isMarked(ActionType.ADDED) || draft.isMarked(ActionType.MODIFIED)) {
+        Result result = result(registry.apply(new Change.Register(incoming, null), peer));
+        if (!result.equals(Result.FAILED)
+                && (draft.isMarked(ActionType.ADDED) || draft.isMarked(ActionType.MODIFIED))) {
             registeredLast.add(incoming.key());
         }
         return result;
@@ -142,15 +144,13 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
         return Excerpt.of(String.valueOf(refused.getMessage()), 300);
     }
 
-    private Result result(RequestOutcome outcome) {
-        if (outcome instanceof RequestOutcome.Done) {
-            return Result.OK;
+    private static Result result(Outcome outcome) {
+        if (outcome instanceof Outcome.Refused refused) {
+            return refused.reason() == Outcome.Reason.NOT_READY ? Result.NOT_READY : Result.FAILED;
         }
-        if (outcome instanceof RequestOutcome.NotReady) {
-            return Result.NOT_READY;
+        if (outcome instanceof Outcome.Conflict newer) {
+            return new Result(409, newer.held().key());
         }
-        return outcome instanceof RequestOutcome.Conflict newer
-                ? new Result(409, newer.held().key())
-                : Result.NOT_FOUND;
+        return outcome.isSuccess() ? Result.OK : Result.NOT_FOUND;
     }
 }

@@ -20,7 +20,7 @@ public final class MetricsFeature implements Feature {
         HttpPorts http = node.http();
         return List.of(
                 new NodeMetrics(node),
-                new RegistryMetrics(node.registry(), node.reader()),
+                new RegistryMetrics(core.entries(), node.reader()),
                 new RequestMetrics(http.times()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),

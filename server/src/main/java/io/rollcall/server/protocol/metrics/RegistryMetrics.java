@@ -5,20 +5,20 @@ import io.rollcall.client.model.StatusCounts;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.util.Locale;
 import java.util.Map;
 
 /** The size of the registry by status and application. */
-record RegistryMetrics(Registry registry, RegistryReader reader) implements MetricGroup {
+record RegistryMetrics(PersistentEntries entries, RegistryReader reader) implements MetricGroup {
     /** With more applications, the metric that has a label for each would burden Prometheus. */
     private static final int MOST_APPLICATIONS = 1_000;
 
     @Override
     public void read(MetricPage page) {
         Map<String, StatusCounts> applications = reader.counts();
-        StatusCounts persistent = registry.entries().statuses();
+        StatusCounts persistent = entries.statuses();
         Metric instances = page.gauge("registry_instances", "Instances that clients see", "mode", "status");
         for (InstanceStatus status : InstanceStatus.values()) {
             int all = applications.values().stream()

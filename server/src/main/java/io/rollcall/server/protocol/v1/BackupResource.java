@@ -1,18 +1,18 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.guard.BodyAccess;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ChangeResponses;
 import io.rollcall.server.protocol.DocumentResponse;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.protocol.RequestBodies;
 import io.rollcall.server.protocol.v1.backup.BackupEntry;
 import io.rollcall.server.protocol.v1.backup.BackupWriter;
@@ -20,6 +20,7 @@ import io.rollcall.server.protocol.v1.backup.EntryRestorer;
 import io.rollcall.server.protocol.v1.backup.RestoreReport;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.RestoreDocument;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import jakarta.ws.rs.GET;
@@ -37,20 +38,19 @@ import org.jspecify.annotations.Nullable;
 
 /** All persistent entries as one file, and their restoration. */
 @Path(NativeApi.BASE + "/raft/entries")
-public record BackupResource(Registry registry, InstantSource wall) {
+public record BackupResource(Registry registry, PersistentEntries entries, InstantSource wall) {
     /** Returns the entries at one moment. Blocks its worker while they are compressed. */
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response save(@QueryParam("consistent") @Nullable String consistent) {
-        PersistentEntries entries = registry.entries();
+
         PersistentStore store = entries.store();
         if (store == null) {
             throw new ProblemException(409, "No group", entries.missingBecause());
         }
         if (Parameters.flag("consistent", consistent).orElse(false)) {
-            ProposeResult read = store.barrier().join();
-            if (!(read instanceof ProposeResult.Committed)) {
-                return ChangeResponses.failure(read);
+            if (registry.catchUp().join() instanceof Outcome.Refused refused) {
+                return Refusals.ofRead(refused).response();
             }
         }
         StoreCopy copy = store.copy();
@@ -66,20 +66,22 @@ public record BackupResource(Registry registry, InstantSource wall) {
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES, body = BodyLimit.BATCH)
     public CompletionStage<Response> restore(@Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
-        List<BackupEntry> entries = BackupEntry.readAll(RequestBodies.document(request, body));
-        AuditedChange audited = BodyAccess.audited(request.getRequest());
-        return new EntryRestorer(registry).restore(entries).thenApply(report -> {
-            if (audited != null) {
-                audited.concerns(report.restored() + " of " + entries.size() + " restored");
-                entries.forEach(entry -> audited.concerns(entry.key().toString()));
-            }
-            return response(report);
-        });
+        List<BackupEntry> saved = BackupEntry.readAll(RequestBodies.document(request, body));
+        AuditedChange audited = Admission.audited(request.getRequest());
+        return new EntryRestorer(registry, HttpCallers.client(request.getRequest()))
+                .restore(saved)
+                .thenApply(report -> {
+                    if (audited != null) {
+                        audited.concerns(report.restored() + " of " + saved.size() + " restored");
+                        saved.forEach(entry -> audited.concerns(entry.key().toString()));
+                    }
+                    return response(report);
+                });
     }
 
     private static Response response(RestoreReport report) {
         if (report.failure().isPresent()) {
-            return ChangeResponses.failure(report.failure().get());
+            return Refusals.problem(report.failure().get()).response();
         }
         List<RestoreDocument.Left> left = report.left().stream()
                 .map(entry ->

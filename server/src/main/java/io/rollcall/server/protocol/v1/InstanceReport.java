@@ -24,7 +24,7 @@ public final class InstanceReport {
 
     public InstanceReport(Registry registry) {
         this.registry = registry;
-        Protection protection = registry.replica().protection();
+        Protection protection = registry.protection();
         this.held = new HashSet<>(protection.held());
         protection.silentHomes().forEach(silent -> held.addAll(silent.held()));
     }
@@ -47,7 +47,7 @@ public final class InstanceReport {
     public ListedInstance of(LiveInstance shown) {
         Instance instance = shown.encoded().instance();
         Lease lease = shown.lease();
-        var leases = registry.replica().leases();
+        var leases = registry.leases();
         boolean persistent = lease.isPermanent();
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         return new ListedInstance(

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record InstanceResponses(Registry registry, RegistryReader reader) {
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
     Response response(InstanceKey key, Optional<Mode> wanted, @Nullable String ifNoneMatch) {
-        PersistentEntry entry = registry.entries().entry(key);
+        PersistentEntry entry = registry.entry(key);
         LiveInstance held = registry.get(key);
         Mode mode = entry != null ? Mode.PERSISTENT : Mode.EPHEMERAL;
         if (held == null || (wanted.isPresent() && wanted.get() != mode)) {
@@ -35,11 +35,11 @@ record InstanceResponses(Registry registry, RegistryReader reader) {
         if (entry == null) {
             return show(held, null);
         }
-        Response answer = Precondition.names(ifNoneMatch, entry.version())
+        Response answer = EntityTags.names(ifNoneMatch, entry.version())
                 ? Response.notModified().build()
                 : show(held, entry);
         return Response.fromResponse(answer)
-                .header("ETag", Precondition.tag(entry.version()))
+                .header("ETag", EntityTags.tag(entry.version()))
                 .build();
     }
 
@@ -52,10 +52,7 @@ record InstanceResponses(Registry registry, RegistryReader reader) {
                 InstanceReport.override(held),
                 held.encoded().status().name(),
                 health == null ? null : health.name(),
-                registry.entries()
-                        .check(held.key())
-                        .map(InstanceResponses::check)
-                        .orElse(null),
+                registry.check(held.key()).map(InstanceResponses::check).orElse(null),
                 new POJONode(new RawValue(new String(reader.entity(held), StandardCharsets.UTF_8)))));
     }
 

@@ -6,6 +6,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -30,6 +31,7 @@ public final class NativeApi {
     public static List<Object> endpoints(
             Config config,
             Registry registry,
+            PersistentEntries entries,
             RegistryReader reader,
             WatchHub watches,
             DeliveryTracker drains,
@@ -47,8 +49,8 @@ public final class NativeApi {
                 new WatchResource(watches, longPolls),
                 new OverviewResource(registry, reader),
                 new ProtectionResource(registry),
-                new RaftResource(registry.entries()),
-                new BackupResource(registry, wall),
+                new RaftResource(entries),
+                new BackupResource(registry, entries, wall),
                 new ClusterResource(cluster, access, registry, config.get(Keys.LIMIT_INSTANCES)),
                 new IdentityResource(),
                 new VersionResource(config.get(Keys.NAME)),

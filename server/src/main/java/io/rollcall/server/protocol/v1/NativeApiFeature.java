@@ -14,6 +14,7 @@ public final class NativeApiFeature implements Feature {
         List<Object> routes = new ArrayList<>(NativeApi.endpoints(
                 node.config(),
                 node.registry(),
+                node.core().entries(),
                 node.reader(),
                 node.core().watches(),
                 node.deliveries(),

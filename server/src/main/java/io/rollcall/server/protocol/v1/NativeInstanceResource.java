@@ -4,25 +4,21 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.raft.entry.Command;
-import io.rollcall.raft.entry.ProposeResult;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.guard.BodyAccess;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ChangeResponses;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.Parameters;
+import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.protocol.RequestBodies;
-import io.rollcall.server.registry.ChangeResult;
+import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
-import io.rollcall.server.registry.PersistentOperations;
-import io.rollcall.server.registry.RegistrationOptions;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.watch.DeliveryTracker;
@@ -39,6 +35,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
@@ -49,9 +46,10 @@ import org.jspecify.annotations.Nullable;
 public final class NativeInstanceResource {
     private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);
+    private static final OptionalLong NO_TIMESTAMP = OptionalLong.empty();
 
     private final Registry registry;
-    private final InstanceChanges changes;
+
     private final InstanceResponses document;
     private final InstantSource wall;
     private final DeliveryTracker drains;
@@ -59,7 +57,7 @@ public final class NativeInstanceResource {
     NativeInstanceResource(Registry registry, RegistryReader reader, InstantSource wall, DeliveryTracker drains) {
         this.drains = drains;
         this.registry = registry;
-        this.changes = new InstanceChanges(registry);
+
         this.document = new InstanceResponses(registry, reader);
         this.wall = wall;
     }
@@ -73,7 +71,7 @@ public final class NativeInstanceResource {
             @QueryParam("consistent") @Nullable String consistent,
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch) {
         InstanceKey key = new InstanceKey(app, id);
-        Optional<Mode> mode = Parameters.mode(ephemeral);
+        Optional<Mode> mode = Optional.ofNullable(Parameters.mode(ephemeral));
         if (!Parameters.flag("consistent", consistent).orElse(false)) {
             return CompletableFuture.completedFuture(document.response(key, mode, ifNoneMatch));
         }
@@ -82,15 +80,10 @@ public final class NativeInstanceResource {
                     "consistent=true is for persistent entries: of an ephemeral instance every node tells what"
                             + " it knows");
         }
-        return registry.entries().barrier().thenApply(read -> {
-            if (read instanceof ProposeResult.NoQuorum none) {
-                return ChangeResponses.noQuorum(none.why(), false).response();
-            }
-            if (read instanceof ProposeResult.Refused refused) {
-                return ChangeResponses.refused(refused.why()).response();
-            }
-            return document.response(key, Optional.of(Mode.PERSISTENT), ifNoneMatch);
-        });
+        return registry.catchUp()
+                .thenApply(read -> read instanceof Outcome.Refused refused
+                        ? Refusals.ofRead(refused).response()
+                        : document.response(key, Optional.of(Mode.PERSISTENT), ifNoneMatch));
     }
 
     /** The body is a Eureka registration in JSON, which may omit the application and the ID. */
@@ -105,26 +98,15 @@ public final class NativeInstanceResource {
             @Context Request request,
             byte[] body) {
         InstanceKey key = new InstanceKey(app, id);
-        Precondition.Required required = Precondition.read(ifMatch, ifNoneMatch);
+        Precondition precondition = EntityTags.precondition(ifMatch, ifNoneMatch);
         RequestBodies.requireJson(request);
         RegisteredInstance incoming =
                 EurekaJson.readRegistration(RequestBodies.document(request, body), key, wall.millis());
         if (!incoming.key().equals(key)) {
             throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + key);
         }
-        BodyAccess.require(request.getRequest(), incoming.instance());
-        RegistrationOptions asked = new RegistrationOptions(
-                Parameters.mode(ephemeral), Parameters.caller(request).address());
-        Mode mode = registry.mode(incoming.instance(), asked);
-        if (mode == Mode.EPHEMERAL) {
-            required.refuseForEphemeral();
-            return answer(registry.register(incoming, asked, RequestOrigin.CLIENT));
-        }
-        var stated = PersistentOperations.committed(incoming.instance(), asked.registrar());
-        Command command = required.present()
-                ? Command.update(stated, required.expected())
-                : Command.register(stated, required.expected());
-        return answer(registry.persistent().propose(command));
+        Admission.audit(request.getRequest(), key::toString);
+        return answer(new Change.Register(incoming, Parameters.mode(ephemeral), precondition), request);
     }
 
     @DELETE
@@ -133,9 +115,11 @@ public final class NativeInstanceResource {
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch) {
+            @HeaderParam("If-Match") @Nullable String ifMatch,
+            @Context Request request) {
         InstanceKey key = new InstanceKey(app, id);
-        return answer(changes.cancel(key, ephemeral, Precondition.read(ifMatch, null)));
+        return answer(
+                new Change.Cancel(key, Parameters.mode(ephemeral), EntityTags.precondition(ifMatch, null)), request);
     }
 
     @PUT
@@ -146,11 +130,13 @@ public final class NativeInstanceResource {
             @PathParam("id") String id,
             @QueryParam("status") @Nullable String status,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch) {
+            @HeaderParam("If-Match") @Nullable String ifMatch,
+            @Context Request request) {
         InstanceKey key = new InstanceKey(app, id);
         InstanceStatus value = Parameters.status("status", status);
-        Precondition.Required required = Precondition.read(ifMatch, null);
-        return answer(changes.setOverride(key, value, ephemeral, required));
+        Precondition precondition = EntityTags.precondition(ifMatch, null);
+        return answer(
+                new Change.SetStatus(key, value, NO_TIMESTAMP, Parameters.mode(ephemeral), precondition), request);
     }
 
     @DELETE
@@ -160,9 +146,12 @@ public final class NativeInstanceResource {
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch) {
+            @HeaderParam("If-Match") @Nullable String ifMatch,
+            @Context Request request) {
         InstanceKey key = new InstanceKey(app, id);
-        return answer(changes.clearOverride(key, ephemeral, Precondition.read(ifMatch, null)));
+        Precondition precondition = EntityTags.precondition(ifMatch, null);
+        Mode mode = Parameters.mode(ephemeral);
+        return answer(new Change.ClearStatus(key, InstanceStatus.UNKNOWN, NO_TIMESTAMP, mode, precondition), request);
     }
 
     /** Takes the instance out of service, and answers when all watchers know it or the wait is over. */
@@ -173,31 +162,18 @@ public final class NativeInstanceResource {
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("wait") @Nullable String wait,
-            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
+            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
+            @Context Request request) {
         InstanceKey key = new InstanceKey(app, id);
         Duration atMost = Parameters.wait(wait, DEFAULT_DRAIN, LONGEST_DRAIN);
-        ChangeResult decided =
-                changes.setOverride(key, InstanceStatus.OUT_OF_SERVICE, ephemeral, Precondition.read(null, null));
-        return committedAt(decided)
-                .thenCompose(raft -> answer(decided).thenCompose(done -> drained(done, raft, atMost)));
-    }
-
-    /** The log sequence number of the committed change; 0 if the log did not commit it. */
-    private static CompletionStage<Long> committedAt(ChangeResult decided) {
-        if (decided instanceof ChangeResult.Later later) {
-            return later.decided().thenCompose(NativeInstanceResource::committedAt);
-        }
-        return decided instanceof ChangeResult.Persistent persistent
-                ? persistent
-                        .result()
-                        .thenApply(result -> result instanceof ProposeResult.Committed committed ? committed.seq() : 0L)
-                : CompletableFuture.completedFuture(0L);
-    }
-
-    private CompletionStage<Response> drained(Response done, long raft, Duration atMost) {
-        return done.getStatus() >= 300
-                ? CompletableFuture.completedFuture(done)
-                : drains.begin(raft, atMost).thenApply(DrainReport::response);
+        Change change = new Change.SetStatus(
+                key, InstanceStatus.OUT_OF_SERVICE, NO_TIMESTAMP, Parameters.mode(ephemeral), Precondition.NONE);
+        return apply(change, request).thenCompose(outcome -> {
+            long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
+            return outcome.isSuccess()
+                    ? drains.begin(seq, atMost).thenApply(DrainReport::response)
+                    : CompletableFuture.completedFuture(response(outcome));
+        });
     }
 
     @POST
@@ -208,52 +184,40 @@ public final class NativeInstanceResource {
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @Context Request request) {
-        Mode mode = Parameters.mode(ephemeral)
-                .orElseThrow(() ->
-                        ProblemException.badRequest("say which mode it is to have: ephemeral=true or ephemeral=false"));
+        Mode mode = Parameters.mode(ephemeral);
+        if (mode == null) {
+            throw ProblemException.badRequest("say which mode it is to have: ephemeral=true or ephemeral=false");
+        }
         InstanceKey key = new InstanceKey(app, id);
-        LiveInstance held = registry.get(key);
-        if (held != null && mode == Mode.PERSISTENT) {
-            // A persistent entry would keep a foreign virtual address for ever.
-            BodyAccess.require(request.getRequest(), held.encoded().instance());
+        if (mode == Mode.PERSISTENT) {
+            Admission.audit(request.getRequest(), key::toString);
         }
-        return answer(registry.persistent().changeMode(key, mode));
+        return answer(new Change.SetMode(key, mode), request);
     }
 
-    private CompletionStage<Response> answer(ChangeResult decided) {
-        return ChangeResponses.answer(decided, RESPONSES);
+    private CompletionStage<Outcome> apply(Change change, Request request) {
+        return registry.apply(change, HttpCallers.client(request.getRequest())).settled();
     }
 
-    private static final ChangeResponses.Conversion RESPONSES = new ChangeResponses.Conversion() {
-        @Override
-        public Response ephemeral(RequestOutcome outcome) {
-            if (outcome instanceof RequestOutcome.NotReady not) {
-                return Problem.notReady(not.why()).response();
-            }
-            return outcome instanceof RequestOutcome.NotFound
-                    ? missing()
-                    : Response.noContent().build();
-        }
+    private CompletionStage<Response> answer(Change change, Request request) {
+        return apply(change, request).thenApply(NativeInstanceResource::response);
+    }
 
-        @Override
-        public Response missing() {
-            return new Problem(404, "No such instance", "there is no such instance here").response();
+    private static Response response(Outcome outcome) {
+        if (outcome instanceof Outcome.Refused refused) {
+            return Refusals.problem(refused).response();
         }
-
-        @Override
-        public Response committed(ProposeResult.Committed committed) {
+        if (outcome instanceof Outcome.Committed committed) {
             Response answer = JsonResponse.of(json -> {
                 json.writeNumberField("version", committed.version());
                 json.writeNumberField("seq", committed.seq());
             });
             return Response.fromResponse(answer)
-                    .header("ETag", Precondition.tag(committed.version()))
+                    .header("ETag", EntityTags.tag(committed.version()))
                     .build();
         }
-
-        @Override
-        public Response wrongMode(String why) {
-            return InstanceChanges.wrongMode(why).response();
-        }
-    };
+        return outcome.isSuccess()
+                ? Response.noContent().build()
+                : new Problem(404, "No such instance", "there is no such instance here").response();
+    }
 }

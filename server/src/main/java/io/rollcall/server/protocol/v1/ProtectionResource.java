@@ -21,7 +21,7 @@ public record ProtectionResource(Registry registry) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response protection() {
-        Protection now = registry.replica().protection();
+        Protection now = registry.protection();
         List<ProtectionDocument.SilentNode> silent = now.silentHomes().stream()
                 .map(home -> new ProtectionDocument.SilentNode(
                         home.node(),
@@ -48,7 +48,7 @@ public record ProtectionResource(Registry registry) {
     @DELETE
     @RoutePolicy(role = Role.OPERATE, pool = WorkerPool.CHANGES, immediate = true)
     public Response release() {
-        registry.replica().releaseProtection();
+        registry.releaseProtection();
         return Response.noContent().build();
     }
 }

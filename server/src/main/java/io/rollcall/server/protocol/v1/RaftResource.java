@@ -13,9 +13,10 @@ import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ChangeResponses;
+import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -117,8 +118,9 @@ public record RaftResource(PersistentEntries entries) {
     public CompletionStage<Response> snapshot() {
         CompletionStage<Response> taken =
                 store().snapshot().thenApply(seq -> Documents.response(new SnapshotTaken(seq)));
-        return taken.exceptionally(failed ->
-                ChangeResponses.refused(String.valueOf(failed.getMessage())).response());
+        return taken.exceptionally(failed -> Refusals.problem(
+                        new Outcome.Refused(Outcome.Reason.NO_STORE, String.valueOf(failed.getMessage())))
+                .response());
     }
 
     private PersistentStore store() {

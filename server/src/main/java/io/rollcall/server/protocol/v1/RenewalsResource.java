@@ -1,16 +1,17 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.http.guard.BodyAccess;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.JsonResponse;
+import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.protocol.RequestBodies;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -28,23 +29,21 @@ public record RenewalsResource(Registry registry) {
     public Response renew(@Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
         List<Renewal> renewals = Renewal.readAll(RequestBodies.document(request, body));
+        Caller caller = HttpCallers.client(request.getRequest());
         Set<InstanceKey> refused =
-                BodyAccess.refused(request.getRequest(), renewals.stream().map(Renewal::key));
-        AuditedChange audited = BodyAccess.audited(request.getRequest());
+                registry.permissions().refused(caller, renewals.stream().map(Renewal::key));
         return JsonResponse.of(json -> JsonResponse.writeObjects(json, "results", renewals, renewal -> {
-            int status = refused.contains(renewal.key()) ? 403 : renew(renewal);
+            int status = refused.contains(renewal.key()) ? 403 : renew(renewal, caller);
             json.writeNumberField("status", status);
-            if (audited != null) {
-                audited.concerns(renewal.key() + " " + status);
-            }
+            Admission.audit(request.getRequest(), () -> renewal.key() + " " + status);
         }));
     }
 
-    private int renew(Renewal renewal) {
-        RequestOutcome outcome = registry.renew(renewal.key(), renewal.dirty(), null, RequestOrigin.CLIENT);
-        if (outcome instanceof RequestOutcome.Done) {
-            return 200;
+    private int renew(Renewal renewal, Caller caller) {
+        Outcome outcome = registry.renew(renewal.key(), renewal.dirty(), null, caller);
+        if (outcome instanceof Outcome.Refused refused) {
+            return Refusals.problem(refused).status();
         }
-        return outcome instanceof RequestOutcome.NotReady ? 503 : 404;
+        return outcome.isSuccess() ? 200 : 404;
     }
 }

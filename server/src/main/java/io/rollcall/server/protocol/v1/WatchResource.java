@@ -10,6 +10,7 @@ import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.AcceptedTypes;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.registry.watch.WatchFilter;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -44,7 +45,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, needsSync = true)
     public @Nullable Reply watch(Request request, byte[] body) {
-        InetAddress address = Parameters.caller(request).address();
+        InetAddress address = HttpCallers.client(request.getRequest()).address();
         WatchRequest asked = asked(request, address == null ? InetAddress.getLoopbackAddress() : address);
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
         Optional<String> full = ConnectionMemory.of(connection)

@@ -40,16 +40,18 @@ public record EntryHistory(InstanceHistory history) {
     }
 
     /**
-     * Makes a proposal, and attributes the change to the present author once it is committed.
+     * Makes a proposal, and attributes the change to its author once it is committed.
      *
      * @param before the version of the entry, 0 if there is none. A proposal that changes nothing does not raise it
      */
     public CompletableFuture<ProposeResult> attributed(
-            InstanceKey key, long before, Supplier<CompletableFuture<ProposeResult>> proposal) {
-        String author = ChangeAuthor.current();
+            InstanceKey key, long before, String author, Supplier<CompletableFuture<ProposeResult>> proposal) {
+
         return proposal.get().thenApply(answer -> {
             if (answer instanceof ProposeResult.Committed committed && committed.version() > before) {
                 history.attribute(key, new Dot(LOG, committed.version()), author);
+            } else if (answer instanceof ProposeResult.Full) {
+                history.refused(key, author);
             }
             return answer;
         });

@@ -144,14 +144,18 @@ public final class InstanceHistory {
         bytes.addAndGet(sign * sum);
     }
 
-    /** Records an event that happens now, and of which no write tells other nodes. */
-    public void add(InstanceKey key, EventType type, String says) {
-        add(key, type, says, null);
+    /**
+     * Records an event that happens now and causes no write.
+     *
+     * @param author empty if the registry itself causes the event
+     */
+    public void add(InstanceKey key, EventType type, String says, String author) {
+        add(key, new InstanceEvent(now(), type, says, author, null, 1));
     }
 
-    void add(InstanceKey key, EventType type, String says, @Nullable Dot write) {
-        String author = type.isAutomatic() ? "" : ChangeAuthor.current();
-        add(key, new InstanceEvent(now(), type, says, author, write, 1));
+    /** Records that a limit refused a registration. */
+    public void refused(InstanceKey key, String author) {
+        add(key, EventType.REFUSED, "could not register, because the registry is full", author);
     }
 
     synchronized void add(InstanceKey key, InstanceEvent event) {

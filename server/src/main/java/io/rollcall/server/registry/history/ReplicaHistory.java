@@ -3,6 +3,7 @@ package io.rollcall.server.registry.history;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
@@ -39,15 +40,15 @@ public final class ReplicaHistory implements InstanceEventListener {
     public void counted(ReplicationCounter event, InstanceKey key) {
         switch (event) {
             case HIDDEN ->
-                history.add(key, EventType.HIDDEN, "was hidden, because its node is silent and it renewed at no other");
-            case SHOWN -> history.add(key, EventType.SHOWN, "was listed again, because it or its node is back");
+                add(key, EventType.HIDDEN, "was hidden, because its node is silent and it renewed at no other");
+            case SHOWN -> add(key, EventType.SHOWN, "was listed again, because it or its node is back");
             case OLDER_REGISTRATION ->
-                history.add(
+                add(
                         key,
                         EventType.CONFLICT,
                         "registered with an older lastDirtyTimestamp than the known one, so only its lease was renewed");
             case ADDRESS_IGNORED ->
-                history.add(
+                add(
                         key,
                         EventType.CONFLICT,
                         "keeps its old address, because the clock of its new machine is behind. Set that clock");
@@ -61,7 +62,7 @@ public final class ReplicaHistory implements InstanceEventListener {
         cause = null;
         if (now == null) {
             if (before instanceof InstanceRecord gone && gone.isLive()) {
-                history.add(gone.key(), EventType.DROPPED, "was removed, because another node had removed it before");
+                add(gone.key(), EventType.DROPPED, "was removed, because another node had removed it before");
             }
         } else if (replica.isSynced() || isOwn(now)) {
             // A node that starts copies everything, and cannot know when it happened.
@@ -121,7 +122,7 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private void removed(InstanceRecord tombstone) {
         TombstoneReason reason = tombstone.reason();
-        boolean isRequest = isOwn(tombstone) && !ChangeAuthor.current().isEmpty();
+        boolean isRequest = isOwn(tombstone) && !replica.author().isEmpty();
         if (reason == TombstoneReason.CANCEL) {
             add(tombstone, EventType.CANCELLED, "was cancelled");
         } else if (reason == TombstoneReason.MOVED) {
@@ -166,6 +167,15 @@ public final class ReplicaHistory implements InstanceEventListener {
     }
 
     private void add(RegistryRecord record, EventType type, String says) {
-        history.add(record.key(), type, says, record.dot());
+        add(record.key(), type, says, record.dot());
+    }
+
+    private void add(InstanceKey key, EventType type, String says) {
+        add(key, type, says, null);
+    }
+
+    private void add(InstanceKey key, EventType type, String says, @Nullable Dot write) {
+        String author = type.isAutomatic() ? "" : replica.author();
+        history.add(key, new InstanceEvent(history.now(), type, says, author, write, 1));
     }
 }

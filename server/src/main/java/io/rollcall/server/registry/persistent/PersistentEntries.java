@@ -160,7 +160,7 @@ public final class PersistentEntries {
         return missingBecause;
     }
 
-    public CompletableFuture<ProposeResult> propose(Command command) {
+    public CompletableFuture<ProposeResult> propose(Command command, String author) {
         PersistentStore to = store;
         if (to == null) {
             return refused();
@@ -171,30 +171,31 @@ public final class PersistentEntries {
                 .map(stated -> EntryFootprint.of(key, stated) - EntryFootprint.of(before))
                 .orElse(0L);
         boolean isNew = before == null && command instanceof Command.Register;
-        return growth.ifAdmitted(key, added, isNew, () -> attributed(key, () -> to.propose(command)));
+        return ifAdmitted(key, added, isNew, author, () -> to.propose(command));
     }
 
     /**
      * Proposes the release of an entry and registers its instance as ephemeral here once the release is applied. The
      * instance is kept even if the result of the proposal is unknown, because the release may still be applied later.
      */
-    public CompletableFuture<ProposeResult> release(PersistentEntry entry, UnaryOperator<Instance> toEphemeral) {
+    public CompletableFuture<ProposeResult> release(
+            PersistentEntry entry, UnaryOperator<Instance> toEphemeral, String author) {
         ReleasedInstances.Release release = released.expect(entry, toEphemeral);
-        return propose(new Command.Release(entry.key(), Expected.version(entry.version())))
+        return propose(new Command.Release(entry.key(), Expected.version(entry.version())), author)
                 .thenCompose(result -> result instanceof ProposeResult.Committed
                         ? released.whenShown(release).thenApply(shown -> result)
                         : CompletableFuture.completedFuture(result));
     }
 
     /** Throws {@link io.rollcall.client.model.InvalidInstanceException} if the entry would be invalid or too large. */
-    public CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs) {
+    public CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs, String author) {
         PersistentStore to = store;
         if (to == null) {
             return refused();
         }
         PersistentEntry before = entry(key);
         long added = before == null ? 0 : addedBy(pairs, before);
-        return growth.ifAdmitted(key, added, false, () -> attributed(key, () -> to.putMetadata(key, pairs)));
+        return ifAdmitted(key, added, false, author, () -> to.putMetadata(key, pairs));
     }
 
     private long addedBy(Map<String, String> pairs, PersistentEntry before) {
@@ -208,10 +209,15 @@ public final class PersistentEntries {
         return added;
     }
 
-    private CompletableFuture<ProposeResult> attributed(
-            InstanceKey key, Supplier<CompletableFuture<ProposeResult>> proposal) {
+    private CompletableFuture<ProposeResult> ifAdmitted(
+            InstanceKey key,
+            long added,
+            boolean isNew,
+            String author,
+            Supplier<CompletableFuture<ProposeResult>> proposal) {
         PersistentEntry before = entry(key);
-        return history.attributed(key, before == null ? 0 : before.version(), proposal);
+        long version = before == null ? 0 : before.version();
+        return history.attributed(key, version, author, () -> growth.ifAdmitted(key, added, isNew, proposal));
     }
 
     public CompletableFuture<ProposeResult> barrier() {

@@ -190,9 +190,12 @@ public final class RegistryReader {
         return publisher.current().firstWithId(id);
     }
 
-    /** The instances of one application, sorted by id, or null if it does not exist. */
+    /** The instances of an application, given by its stored name, sorted by id, or null if it does not exist. */
     public @Nullable List<LiveInstance> instances(String application) {
-        ApplicationView view = publisher.current().applications().get(application);
+        ApplicationView view = publisher
+                .current(Namespace.ofStored(application))
+                .applications()
+                .get(application);
         return view == null ? null : view.instances();
     }
 

@@ -102,9 +102,7 @@ class SnapshotCommandTest {
         try (SteeredNode few = new SteeredNode("limits.instances=1");
                 SteeredNode small = new SteeredNode()) {
             HeapBudget budget = small.registry.budget();
-            budget.take(
-                    Share.REGISTRY,
-                    budget.room(Share.REGISTRY) - node.registry.entries().bytes() * 3 / 4);
+            budget.take(Share.REGISTRY, budget.room(Share.REGISTRY) - node.entries.bytes() * 3 / 4);
 
             CommandRun tooMany = run(few, "restore");
             CommandRun tooLarge = run(small, "restore");

@@ -96,8 +96,7 @@ class DemoTest {
                 .hasSizeGreaterThan(200);
         assertThat(back).hasSizeGreaterThan(20);
         assertThat(versions).hasSizeGreaterThan(10);
-        assertThat(registry.replica().counters().of(ReplicationCounter.RENEWED_HOME))
-                .isGreaterThan(3_000);
+        assertThat(replica.counters().of(ReplicationCounter.RENEWED_HOME)).isGreaterThan(3_000);
     }
 
     @Test
@@ -108,8 +107,8 @@ class DemoTest {
         boolean letGo = false;
         for (int second = 0; second < 120; second++) {
             loop.advance(Duration.ofSeconds(1));
-            held |= registry.replica().protection().active();
-            letGo |= held && !registry.replica().protection().active();
+            held |= replica.protection().active();
+            letGo |= held && !replica.protection().active();
         }
 
         assertThat(held).isTrue();
@@ -151,13 +150,12 @@ class DemoTest {
         loop.advance(Duration.ofSeconds(30));
         demo.stop();
         int before = changes.size();
-        long renewals = registry.replica().counters().of(ReplicationCounter.RENEWED_HOME);
+        long renewals = replica.counters().of(ReplicationCounter.RENEWED_HOME);
 
         loop.advance(Duration.ofMinutes(2));
 
         assertThat(changes).hasSize(before);
-        assertThat(registry.replica().counters().of(ReplicationCounter.RENEWED_HOME))
-                .isEqualTo(renewals);
+        assertThat(replica.counters().of(ReplicationCounter.RENEWED_HOME)).isEqualTo(renewals);
         assertThat(loop.waiting()).isZero();
     }
 }

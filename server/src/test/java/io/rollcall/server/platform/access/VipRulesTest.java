@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.testkit.ManualLoop;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +40,11 @@ class VipRulesTest {
     void an_address_outside_the_patterns_is_refused_if_it_belongs_to_others_or_the_rules_are_strict(
             String list, String taken, String free) {
         for (Vips vips : List.of(new Vips(list, null), new Vips("orders", list), new Vips(list, list))) {
-            VipRules.Foreign lenient = rules(false).check(ORDERS, vips);
+            VipRules.Foreign lenient = rules(false).check(ORDERS, Namespace.PUBLIC, vips);
             assertThat(String.join(",", lenient.refused())).isEqualTo(taken);
             assertThat(String.join(",", lenient.tolerated())).isEqualTo(free);
 
-            VipRules.Foreign strict = rules(true).check(ORDERS, vips);
+            VipRules.Foreign strict = rules(true).check(ORDERS, Namespace.PUBLIC, vips);
             assertThat(String.join(" ", strict.refused())).isEqualTo((taken + " " + free).strip());
             assertThat(strict.tolerated()).isEmpty();
         }
@@ -52,7 +53,7 @@ class VipRulesTest {
     @ParameterizedTest
     @CsvSource({"register=*", "operate", "admin", "eureka"})
     void a_role_for_all_applications_may_use_every_address(String role) {
-        assertThat(rules(true).check(Identity.parse("other", role), new Vips("payment", "stock")))
+        assertThat(rules(true).check(Identity.parse("other", role), Namespace.PUBLIC, new Vips("payment", "stock")))
                 .isEqualTo(VipRules.Foreign.NONE);
     }
 }

@@ -76,7 +76,7 @@ class ForeignVipTest {
 
             send(node, "POST", NATIVE + "/mode?ephemeral=false", "").expect(403);
 
-            assertThat(node.registry.entries().holds(key)).isFalse();
+            assertThat(node.entries.holds(key)).isFalse();
         }
     }
 

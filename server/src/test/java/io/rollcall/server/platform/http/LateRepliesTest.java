@@ -103,7 +103,7 @@ class LateRepliesTest {
         }
         // This exceeds the limit of waiting requests, so each earlier request must have released its place.
         HttpConnection.exchange(node.port(), registration("more")).expect(204);
-        assertThat(node.registry.entries().size()).isEqualTo(101);
+        assertThat(node.entries.size()).isEqualTo(101);
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
@@ -27,8 +26,11 @@ import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.protocol.peers.PeersFeature;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.MemoryStore;
+import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.testkit.HttpTarget;
@@ -60,6 +62,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     public final SteeredState state = new SteeredState();
     public final Registry registry;
     public final Replica replica;
+    public final PersistentEntries entries;
     public final HeapBudget budget;
     /** The store of its persistent entries. */
     public final MemoryStore store;
@@ -147,6 +150,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
         node = new Node(Features.config(all), new TestEnvironment(time, heapBytes, tuning, store), features);
         budget = node.budget();
         replica = node.core().replica();
+        entries = node.core().entries();
         registry = node.registry();
         watches = node.core().watches();
         drains = node.deliveries();
@@ -247,7 +251,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     }
 
     public InstanceKey register(Instance instance) {
-        registry.register(Instances.registered(instance), RequestOrigin.CLIENT);
+        registry.apply(new Change.Register(Instances.registered(instance), null), Caller.NODE);
         return instance.key();
     }
 
@@ -259,20 +263,20 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     }
 
     public void cancel(InstanceKey key) {
-        registry.cancel(key, RequestOrigin.CLIENT);
+        registry.apply(new Change.Cancel(key), Caller.NODE);
     }
 
     public void override(InstanceKey key, InstanceStatus status) {
-        registry.setStatus(key, status, OptionalLong.empty(), RequestOrigin.CLIENT);
+        registry.apply(new Change.SetStatus(key, status, OptionalLong.empty()), Caller.NODE);
     }
 
     /** Removes the override of a status. */
     public void clearOverride(InstanceKey key, InstanceStatus fallback) {
-        registry.clearStatus(key, fallback, OptionalLong.empty(), RequestOrigin.CLIENT);
+        registry.apply(new Change.ClearStatus(key, fallback, OptionalLong.empty()), Caller.NODE);
     }
 
     public void renew(InstanceKey key) {
-        registry.renew(key, OptionalLong.empty(), null, RequestOrigin.CLIENT);
+        registry.renew(key, OptionalLong.empty(), null, Caller.NODE);
     }
 
     /** Returns an instance that the node must have. */

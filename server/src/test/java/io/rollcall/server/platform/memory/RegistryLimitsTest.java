@@ -8,6 +8,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
@@ -101,7 +103,9 @@ class RegistryLimitsTest {
         try (SteeredNode node = new SteeredNode()) {
             fill(node, 0);
 
-            node.registry.register(Instances.registered(sized("theirs", 10)), RequestOrigin.EUREKA_PEER);
+            node.registry.apply(
+                    new Change.Register(Instances.registered(sized("theirs", 10)), null),
+                    new Caller(RequestOrigin.EUREKA_PEER, null, null, Caller.HTTP, () -> ""));
 
             assertThat(node.registry.size()).isEqualTo(1);
         }
@@ -131,7 +135,7 @@ class RegistryLimitsTest {
 
             node.delete("/eureka/apps/APP/db").expect(200);
 
-            assertThat(node.registry.entries().bytes()).isZero();
+            assertThat(node.entries.bytes()).isZero();
         }
     }
 

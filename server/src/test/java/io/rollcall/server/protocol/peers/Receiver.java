@@ -12,7 +12,7 @@ import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.v1.NativeApiFeature;
-import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
@@ -72,7 +72,7 @@ final class Receiver implements AutoCloseable {
         }
 
         @Override
-        public boolean trusts(Caller caller) {
+        public boolean trusts(EurekaPeerRequests.Sender sender) {
             whenAsked.run();
             return true;
         }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
-import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.Caller;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;
 import java.time.Duration;
@@ -115,8 +115,7 @@ class OverviewTest {
     @Test
     void an_operator_can_release_the_held_instances_and_renewed_ones_stay() {
         node.holdTen();
-        node.registry.renew(
-                SteeredNode.instance("HELD", "held-3").key(), OptionalLong.empty(), null, RequestOrigin.CLIENT);
+        node.registry.renew(SteeredNode.instance("HELD", "held-3").key(), OptionalLong.empty(), null, Caller.NODE);
 
         HttpAnswer answer = node.delete("/api/v1/protection");
         node.pass(Duration.ofSeconds(1));

@@ -163,8 +163,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     void a_persistent_registration_of_a_live_ephemeral_id_is_refused() {
         register(db(), "");
 
-        register(db(), "?ephemeral=false").expectProblem(400, "ephemeral instance of this id lives");
-        put(NATIVE + "?ephemeral=false", db()).expectProblem(409, "ephemeral instance of this id lives");
+        register(db(), "?ephemeral=false").expectProblem(400, "ephemeral instance has this id");
+        put(NATIVE + "?ephemeral=false", db()).expectProblem(409, "ephemeral instance has this id");
         assertThat(isPersistent("DB", "db-1")).isFalse();
     }
 
@@ -198,9 +198,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         register(db(), "");
         node.replica.onClientChange(words::add);
 
-        var committed = node.registry
-                .entries()
-                .propose(Command.register(db().withMetadata(Map.of("rollcall.ephemeral", "false")), Expected.ANYTHING));
+        var committed = node.entries.propose(
+                Command.register(db().withMetadata(Map.of("rollcall.ephemeral", "false")), Expected.ANYTHING), "");
 
         assertThat(committed).isCompleted();
         assertThat(isPersistent("DB", "db-1")).isTrue();

@@ -18,7 +18,7 @@ class InstanceHistoryTest {
 
     private void add(String id, EventType... types) {
         for (EventType type : types) {
-            history.add(new InstanceKey("SHOP", id), type, "has " + type);
+            history.add(new InstanceKey("SHOP", id), type, "has " + type, "");
         }
     }
 
@@ -65,7 +65,7 @@ class InstanceHistoryTest {
             time.advance(Duration.ofSeconds(1));
         }
         add("s0", EventType.MOVED, EventType.EXPIRED);
-        history.add(new InstanceKey("CART", "c"), EventType.REGISTERED, "registered");
+        history.add(new InstanceKey("CART", "c"), EventType.REGISTERED, "registered", "");
 
         assertThat(comingsAndGoings("SHOP"))
                 .hasSize(50)
@@ -77,9 +77,15 @@ class InstanceHistoryTest {
     @Test
     void events_of_one_millisecond_keep_the_order_of_their_writes() {
         NodeId writer = new NodeId("a", 1);
-        history.add(new InstanceKey("SHOP", "s1"), EventType.REGISTERED, "", new Dot(writer, 1));
-        history.add(new InstanceKey("SHOP", "s2"), EventType.REGISTERED, "", new Dot(writer, 2));
-        history.add(new InstanceKey("SHOP", "s1"), EventType.CANCELLED, "", new Dot(writer, 3));
+        history.add(
+                new InstanceKey("SHOP", "s1"),
+                new InstanceEvent(history.now(), EventType.REGISTERED, "", "", new Dot(writer, 1), 1));
+        history.add(
+                new InstanceKey("SHOP", "s2"),
+                new InstanceEvent(history.now(), EventType.REGISTERED, "", "", new Dot(writer, 2), 1));
+        history.add(
+                new InstanceKey("SHOP", "s1"),
+                new InstanceEvent(history.now(), EventType.CANCELLED, "", "", new Dot(writer, 3), 1));
 
         assertThat(comingsAndGoings("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
     }
@@ -87,7 +93,7 @@ class InstanceHistoryTest {
     @Test
     void the_index_of_applications_is_bounded() {
         for (int i = 0; i <= MOST / 10; i++) {
-            history.add(new InstanceKey("A" + i, "one"), EventType.REGISTERED, "registered");
+            history.add(new InstanceKey("A" + i, "one"), EventType.REGISTERED, "registered", "");
         }
 
         assertThat(comingsAndGoings("A0")).isEmpty();

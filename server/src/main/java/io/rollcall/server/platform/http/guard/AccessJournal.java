@@ -8,6 +8,7 @@ import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.Route;
 import java.net.InetAddress;
 import java.util.Objects;
@@ -30,7 +31,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
     }
 
     static void refused(AuditLog audit, HttpRequestPacket request, String name, Problem problem) {
-        audit.refused(sender(request, name), line(request), problem.status(), problem.detail());
+        audit.refused(sender(request, name), RawPath.line(request), problem.status(), problem.detail());
     }
 
     /** The unverified name in the credentials of a request, unless it may be a secret; empty if there is none. */
@@ -63,7 +64,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
         }
         Role role = sender == null ? route.role() : sender.identity().role();
         return route.role() != Role.READ && (role == Role.OPERATE || role == Role.ADMIN)
-                ? new AuditedChange(access.audit(), sender(request, name), line(request))
+                ? new AuditedChange(access.audit(), sender(request, name), RawPath.line(request))
                 : null;
     }
 
@@ -73,12 +74,5 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
 
     private static InetAddress address(HttpRequestPacket request) {
         return ClientAddress.orLoopback(request.getConnection());
-    }
-
-    /** The method and the target of a request. */
-    static String line(HttpRequestPacket request) {
-        String query = request.getQueryString();
-        return request.getMethod().getMethodString() + " " + request.getRequestURI()
-                + (query == null ? "" : "?" + query);
     }
 }

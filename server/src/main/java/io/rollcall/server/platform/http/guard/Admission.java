@@ -5,6 +5,7 @@ import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.http.HttpRequestPacket;
@@ -34,7 +35,21 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
         return admission == null || admission.entry == null ? null : admission.entry.identity();
     }
 
-    /** Tells during a long request whether its sender still has access. Its secret may be removed meanwhile. */
+    /** The audit line of a request that ends later; null unless an operator makes a change. */
+    public static @Nullable AuditedChange audited(HttpRequestPacket request) {
+        Admission admission = of(request);
+        return admission == null ? null : admission.change;
+    }
+
+    /** Names something from the body of a request in its audit line, if an operator sent it. */
+    public static void audit(HttpRequestPacket request, Supplier<String> subject) {
+        AuditedChange change = audited(request);
+        if (change != null) {
+            change.concerns(subject.get());
+        }
+    }
+
+    /** Checks during a long request whether its sender still has access. Its secret may be removed meanwhile. */
     public static BooleanSupplier whileCurrent(HttpRequestPacket request) {
         Admission admission = of(request);
         return () -> admission == null

@@ -1,12 +1,10 @@
 package io.rollcall.server.platform.http.jersey;
 
-import io.rollcall.server.platform.http.guard.RequestAuthor;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.RouteHandler;
-import io.rollcall.server.registry.history.ChangeAuthor;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -75,7 +73,7 @@ public final class JerseyHandler implements Container, RouteHandler {
             asked.header(headers.getName(i).toString(), headers.getValue(i).toString());
         }
         asked.setWriter(new JerseyResponse(request, response, body, later, sender));
-        ChangeAuthor.run(() -> RequestAuthor.of(request.getRequest()), () -> resources.handle(asked));
+        resources.handle(asked);
         return null;
     }
 

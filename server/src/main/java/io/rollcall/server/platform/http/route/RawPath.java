@@ -4,6 +4,7 @@ import io.rollcall.server.platform.http.wire.RequestHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
 /** Refuses paths that two programs could decode differently: as one name, two names, or a parent directory. */
@@ -111,5 +112,12 @@ public final class RawPath {
     private static int hex(char c) {
         int digit = Character.digit(c, 16);
         return digit < 0 || c > 'f' ? -1_000 : digit;
+    }
+
+    /** The method and the target of a request, for logs. */
+    public static String line(HttpRequestPacket request) {
+        String query = request.getQueryString();
+        return request.getMethod().getMethodString() + " " + request.getRequestURI()
+                + (query == null ? "" : "?" + query);
     }
 }

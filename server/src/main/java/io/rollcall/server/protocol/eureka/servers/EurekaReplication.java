@@ -24,8 +24,7 @@ import io.rollcall.server.protocol.EurekaReport;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.peers.PeerHttpClient;
-import io.rollcall.server.registry.Caller;
-import io.rollcall.server.registry.history.ChangeAuthor;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
@@ -141,7 +140,7 @@ public final class EurekaReplication implements Feature.Part {
         if (!isConfigured()) {
             return;
         }
-        loop.execute(() -> ChangeAuthor.always("a Eureka server"));
+
         peers.start();
         discovery.start();
         trusted.ifPresent(file -> file.watch(lookups, lookups::execute));
@@ -193,8 +192,8 @@ public final class EurekaReplication implements Feature.Part {
     }
 
     @Override
-    public boolean trusts(Caller caller) {
-        return trust.test(caller);
+    public boolean trusts(Sender sender) {
+        return trust.test(sender);
     }
 
     /** Whether a Eureka server's registry was read, none was needed, or {@code sync.timeout} is over. */

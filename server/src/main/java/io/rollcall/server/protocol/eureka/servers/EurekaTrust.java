@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.platform.config.CredentialsFile;
-import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import java.net.InetAddress;
 import java.security.MessageDigest;
 import java.util.Collection;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Recognises Eureka servers by credentials or address. A node that listens only on loopback trusts every caller.
  * Thread-safe.
  */
-final class EurekaTrust implements Predicate<Caller> {
+final class EurekaTrust implements Predicate<Sender> {
     /** Nodes of the first release send the byte order mark of their credentials file as a part of the user name. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -39,7 +39,7 @@ final class EurekaTrust implements Predicate<Caller> {
     }
 
     @Override
-    public boolean test(Caller caller) {
+    public boolean test(Sender caller) {
         if (trustsAll) {
             return true;
         }

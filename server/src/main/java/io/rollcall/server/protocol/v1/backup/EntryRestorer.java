@@ -5,32 +5,33 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
-import io.rollcall.raft.entry.Command;
-import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.server.protocol.v1.backup.RestoreReport.Left;
-import io.rollcall.server.registry.ChangeResult;
-import io.rollcall.server.registry.PersistentOperations;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 
 /**
  * Writes entries of a backup to the log. Restoring an entry again changes nothing. An entry that has changed since the
  * caller looked at it stays as it is.
  */
-public record EntryRestorer(Registry registry) {
+public record EntryRestorer(Registry registry, Caller caller) {
     /** Restores entries. The version of each is that of the entry which it replaces, or 0 if there must be none. */
     public CompletableFuture<RestoreReport> restore(List<BackupEntry> entries) {
         List<Left> left = new ArrayList<>();
-        Map<InstanceKey, CompletableFuture<ProposeResult>> results = new LinkedHashMap<>();
+        Map<InstanceKey, CompletableFuture<Outcome>> results = new LinkedHashMap<>();
         for (BackupEntry entry : entries) {
             try {
                 results.put(entry.key(), restore(entry));
@@ -42,61 +43,58 @@ public record EntryRestorer(Registry registry) {
                 .thenApply(done -> report(results, left));
     }
 
-    private static RestoreReport report(
-            Map<InstanceKey, CompletableFuture<ProposeResult>> results, List<Left> refused) {
+    private static RestoreReport report(Map<InstanceKey, CompletableFuture<Outcome>> results, List<Left> refused) {
         List<Left> left = new ArrayList<>(refused);
-        Optional<ProposeResult> failure = Optional.empty();
+        Optional<Outcome.Refused> failure = Optional.empty();
         int restored = 0;
-        for (Map.Entry<InstanceKey, CompletableFuture<ProposeResult>> one : results.entrySet()) {
-            ProposeResult result = one.getValue().join();
-            if (result instanceof ProposeResult.Committed) {
+        for (Map.Entry<InstanceKey, CompletableFuture<Outcome>> one : results.entrySet()) {
+            Outcome result = one.getValue().join();
+            if (result instanceof Outcome.Committed) {
                 restored++;
-            } else if (result instanceof ProposeResult.Conflict || result instanceof ProposeResult.Missing) {
-                left.add(new Left(one.getKey(), "somebody else has changed it meanwhile"));
+            } else if (result instanceof Outcome.Refused no && no.reason() == Outcome.Reason.WRONG_MODE) {
+                left.add(new Left(one.getKey(), "an ephemeral instance has this id: cancel it first"));
+            } else if (result instanceof Outcome.Refused no && no.reason() != Outcome.Reason.PRECONDITION_FAILED) {
+                failure = Optional.of(no);
             } else {
-                failure = Optional.of(result);
+                left.add(new Left(one.getKey(), "somebody else has changed it meanwhile"));
             }
         }
         return new RestoreReport(restored, List.copyOf(left), failure);
     }
 
-    private CompletableFuture<ProposeResult> restore(BackupEntry entry) {
-        Instance instance = PersistentOperations.restored(entry.instance());
+    private CompletableFuture<Outcome> restore(BackupEntry entry) {
+        Instance instance = ConsistencyRules.restored(entry.instance());
         InstanceStatus override = entry.override();
-        PersistentEntry now = registry.entries().entry(entry.key());
+        PersistentEntry now = registry.entry(entry.key());
         if (now != null && now.override() == override && isStored(instance, now)) {
             // A request that is repeated after a time-out sends only the rest to the log.
-            return CompletableFuture.completedFuture(new ProposeResult.Committed(now.version(), 0));
+            return CompletableFuture.completedFuture(new Outcome.Committed(now.version(), 0));
         }
         // The override needs a command of its own. Until it is committed, no caller may take the instance for UP.
         Instance first = override == null ? instance : instance.withStatus(override);
         long replaced = override != null && now != null && isStored(first, now) ? now.version() : entry.version();
-        Expected expected = replaced == 0 ? Expected.ABSENT : Expected.version(replaced);
-        ChangeResult registered = registry.persistent().propose(Command.register(first, expected));
-        if (!(registered instanceof ChangeResult.Persistent proposed)) {
-            throw new InvalidInstanceException("an ephemeral instance has this id: cancel it first");
-        }
-        CompletableFuture<ProposeResult> result = proposed.result();
+        CompletableFuture<Outcome> result = apply(new Change.Restore(first, Precondition.version(replaced)));
+        InstanceKey key = entry.key();
+        OptionalLong none = OptionalLong.empty();
         if (override != null) {
-            result = result.thenCompose(then(override(entry.key(), override)));
+            result = then(result, unchanged -> new Change.SetStatus(key, override, none, Mode.PERSISTENT, unchanged));
         } else if (entry.version() > 0) {
-            result = result.thenCompose(
-                    then(version -> new Command.ClearOverride(entry.key(), Expected.version(version))));
+            result = then(
+                    result,
+                    unchanged -> new Change.ClearStatus(key, InstanceStatus.UNKNOWN, none, Mode.PERSISTENT, unchanged));
         }
-        if (!first.equals(instance)) {
-            result = result.thenCompose(then(version -> Command.register(instance, Expected.version(version))));
-        }
-        return result;
+        return first.equals(instance) ? result : then(result, unchanged -> new Change.Restore(instance, unchanged));
     }
 
-    private static LongFunction<Command> override(InstanceKey key, InstanceStatus status) {
-        return version -> new Command.SetOverride(key, status, Expected.version(version));
+    private CompletableFuture<Outcome> apply(Change change) {
+        return registry.apply(change, caller).settled();
     }
 
-    private Function<ProposeResult, CompletableFuture<ProposeResult>> then(LongFunction<Command> next) {
-        return result -> result instanceof ProposeResult.Committed committed
-                ? registry.entries().propose(next.apply(committed.version()))
-                : CompletableFuture.completedFuture(result);
+    /** Applies the next change to the version that the one before has committed. */
+    private CompletableFuture<Outcome> then(CompletableFuture<Outcome> before, Function<Precondition, Change> next) {
+        return before.thenCompose(result -> result instanceof Outcome.Committed committed
+                ? apply(next.apply(Precondition.version(committed.version())))
+                : CompletableFuture.completedFuture(result));
     }
 
     private static boolean isStored(Instance instance, PersistentEntry entry) {

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.eureka.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.platform.config.CredentialsFile;
-import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.testkit.Eventually;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -42,15 +42,15 @@ class EurekaTrustTest {
         EurekaTrust trust = new EurekaTrust(false);
         trust.update(Set.of(address(1)), List.of("sam:secret"));
 
-        assertThat(trust.test(new Caller(address(1), null, null))).isTrue();
-        assertThat(trust.test(new Caller(address(2), null, null))).isFalse();
-        assertThat(trust.test(new Caller(address(2), CredentialsFile.basic("sam:secret"), null)))
+        assertThat(trust.test(new Sender(address(1), null, null))).isTrue();
+        assertThat(trust.test(new Sender(address(2), null, null))).isFalse();
+        assertThat(trust.test(new Sender(address(2), CredentialsFile.basic("sam:secret"), null)))
                 .isTrue();
-        assertThat(trust.test(new Caller(null, CredentialsFile.basic("sam:guess"), null)))
+        assertThat(trust.test(new Sender(null, CredentialsFile.basic("sam:guess"), null)))
                 .isFalse();
-        assertThat(trust.test(new Caller(null, null, null))).isFalse();
+        assertThat(trust.test(new Sender(null, null, null))).isFalse();
         trust.update(Set.of(), List.of());
-        assertThat(trust.test(new Caller(address(1), CredentialsFile.basic("sam:secret"), null)))
+        assertThat(trust.test(new Sender(address(1), CredentialsFile.basic("sam:secret"), null)))
                 .isFalse();
     }
 
@@ -60,9 +60,9 @@ class EurekaTrustTest {
         EurekaTrust trust = new EurekaTrust(false);
         trust.update(Set.of(), List.of("sam:secret"));
 
-        assertThat(trust.test(new Caller(null, CredentialsFile.basic("\uFEFFsam:secret"), null)))
+        assertThat(trust.test(new Sender(null, CredentialsFile.basic("\uFEFFsam:secret"), null)))
                 .isTrue();
-        assertThat(trust.test(new Caller(null, CredentialsFile.basic("\uFEFFsam:guess"), null)))
+        assertThat(trust.test(new Sender(null, CredentialsFile.basic("\uFEFFsam:guess"), null)))
                 .isFalse();
     }
 

@@ -9,6 +9,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,9 @@ class EntryRestorerTest {
     }
 
     private static RestoreReport restore(SteeredNode node, BackupEntry entry) {
-        return new EntryRestorer(node.registry).restore(List.of(entry)).join();
+        return new EntryRestorer(node.registry, Caller.NODE)
+                .restore(List.of(entry))
+                .join();
     }
 
     @Test

@@ -1,17 +1,17 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.raft.entry.Expected;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.registry.Precondition;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the preconditions of changes and reads (RFC 9110, 13.1). */
-final class Precondition {
+final class EntityTags {
     private static final Pattern VERSION = Pattern.compile("\"([1-9][0-9]{0,17})\"");
 
-    private Precondition() {}
+    private EntityTags() {}
 
     static String tag(long version) {
         return '"' + Long.toString(version) + '"';
@@ -28,7 +28,7 @@ final class Precondition {
     }
 
     /** Parses both headers of a change, of which at most one may be present. */
-    static Required read(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
+    static Precondition precondition(@Nullable String ifMatch, @Nullable String ifNoneMatch) {
         if (ifMatch != null && ifNoneMatch != null) {
             throw ProblemException.badRequest("If-Match and If-None-Match cannot both be given");
         }
@@ -36,32 +36,18 @@ final class Precondition {
             if (!ifNoneMatch.trim().equals("*")) {
                 throw ProblemException.badRequest("If-None-Match can only be *: the entry is not there yet");
             }
-            return new Required(Expected.ABSENT, false);
+            return Precondition.ABSENT;
         }
         if (ifMatch == null) {
-            return new Required(Expected.ANYTHING, false);
+            return Precondition.NONE;
         }
         if (ifMatch.trim().equals("*")) {
-            return new Required(Expected.ANYTHING, true);
+            return Precondition.PRESENT;
         }
         Matcher version = VERSION.matcher(ifMatch.trim());
         if (!version.matches()) {
             throw ProblemException.badRequest("If-Match has to be * or one version in quotes, such as \"17\"");
         }
-        return new Required(Expected.version(Long.parseLong(version.group(1))), true);
-    }
-
-    /** The state that a change requires. With {@code present}, an entry must exist in any version. */
-    record Required(Expected expected, boolean present) {
-        boolean isNone() {
-            return expected.equals(Expected.ANYTHING) && !present;
-        }
-
-        void refuseForEphemeral() {
-            if (!isNone()) {
-                throw ProblemException.badRequest(
-                        "If-Match and If-None-Match are for persistent entries; an ephemeral instance has no version");
-            }
-        }
+        return Precondition.version(Long.parseLong(version.group(1)));
     }
 }

@@ -1,0 +1,53 @@
+package io.rollcall.server.protocol;
+
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.guard.ClientAddress;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.RawPath;
+import io.rollcall.server.platform.http.route.ReplicationHeaders;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.EurekaPeerRequests;
+import io.rollcall.server.registry.Registry;
+import org.glassfish.grizzly.http.HttpRequestPacket;
+
+/** Finds the {@link Caller} of an HTTP request, from its connection and from the decision of the access filter. */
+public final class HttpCallers {
+
+    private HttpCallers() {}
+
+    /** For a route that only clients use. */
+    public static Caller client(HttpRequestPacket request) {
+        return caller(RequestOrigin.CLIENT, request);
+    }
+
+    /** For a route that Eureka servers use too. They mark their requests with a replication header. */
+    public static Caller of(Registry registry, HttpRequestPacket request) {
+        return ReplicationHeaders.mark(request) ? eurekaServer(registry, request) : client(request);
+    }
+
+    /** For a route of Eureka servers. Throws a {@link ProblemException} with 403 if this node does not trust the sender. */
+    public static Caller eurekaServer(Registry registry, HttpRequestPacket request) {
+        var sender = new EurekaPeerRequests.Sender(
+                ClientAddress.of(request.getConnection()),
+                request.getHeader("Authorization"),
+                Admission.identity(request));
+        if (!registry.eurekaPeers().accepts(sender)) {
+            throw new ProblemException(
+                    403,
+                    "Not a known peer",
+                    "replicated requests are accepted only from the Eureka servers in eureka-peers, identified by their"
+                            + " credentials or addresses, and in development mode from loopback");
+        }
+        return caller(RequestOrigin.EUREKA_PEER, request);
+    }
+
+    private static Caller caller(RequestOrigin origin, HttpRequestPacket request) {
+        return new Caller(
+                origin,
+                Admission.identity(request),
+                ClientAddress.of(request.getConnection()),
+                Caller.HTTP,
+                () -> RawPath.line(request));
+    }
+}

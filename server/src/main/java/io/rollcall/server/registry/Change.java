@@ -1,0 +1,95 @@
+package io.rollcall.server.registry;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to change one instance, for {@link Registry#apply}. Keys and instances have their stored form, which
+ * includes the namespace. A change without a mode concerns the instance in the mode that it has; a change in the
+ * ephemeral mode never waits for the log and never touches a persistent entry.
+ */
+public sealed interface Change {
+
+    InstanceKey key();
+
+    /** Registers an instance. Without a mode, the {@link ConsistencyRules} decide. */
+    record Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition) implements Change {
+
+        public Register(RegisteredInstance incoming, @Nullable Mode mode) {
+            this(incoming, mode, Precondition.NONE);
+        }
+
+        public Register(Instance instance, @Nullable Mode mode) {
+            this(new RegisteredInstance(instance, Registration.NONE), mode);
+        }
+
+        @Override
+        public InstanceKey key() {
+            return incoming.key();
+        }
+    }
+
+    record Cancel(InstanceKey key, @Nullable Mode mode, Precondition precondition) implements Change {
+
+        public Cancel(InstanceKey key) {
+            this(key, null, Precondition.NONE);
+        }
+    }
+
+    /**
+     * Sets an operator's override.
+     *
+     * @param dirty the lastDirtyTimestamp that the caller knows
+     */
+    record SetStatus(
+            InstanceKey key, InstanceStatus status, OptionalLong dirty, @Nullable Mode mode, Precondition precondition)
+            implements Change {
+
+        public SetStatus(InstanceKey key, InstanceStatus status, OptionalLong dirty) {
+            this(key, status, dirty, null, Precondition.NONE);
+        }
+    }
+
+    /**
+     * Removes an operator's override.
+     *
+     * @param status the new status of an ephemeral instance; after UNKNOWN, the instance must register again
+     * @param dirty the lastDirtyTimestamp that the caller knows
+     */
+    record ClearStatus(
+            InstanceKey key, InstanceStatus status, OptionalLong dirty, @Nullable Mode mode, Precondition precondition)
+            implements Change {
+
+        public ClearStatus(InstanceKey key, InstanceStatus status, OptionalLong dirty) {
+            this(key, status, dirty, null, Precondition.NONE);
+        }
+    }
+
+    /** Adds metadata. A pair replaces an existing one of the same name. */
+    record PutMetadata(InstanceKey key, Map<String, String> pairs) implements Change {
+
+        public PutMetadata {
+            pairs = Collections.unmodifiableMap(new LinkedHashMap<>(pairs));
+        }
+    }
+
+    /** Moves an instance to the other store, with its registration. */
+    record SetMode(InstanceKey key, Mode mode) implements Change {}
+
+    /** Writes a persistent entry from a backup. Its metadata keeps the address that once registered it. */
+    record Restore(Instance instance, Precondition precondition) implements Change {
+
+        @Override
+        public InstanceKey key() {
+            return instance.key();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.rollcall.server.registry;
+
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
+import java.util.concurrent.CompletableFuture;
+
+/** The result of a change or a renewal. Only {@link Done} and {@link Committed} are successes. */
+public sealed interface Outcome {
+
+    /** The ephemeral instance was changed, or nothing had to change. */
+    record Done() implements Outcome {}
+
+    /** The log has the change. {@code version} is that of the entry, and {@code seq} the position in the log. */
+    record Committed(long version, long seq) implements Outcome {}
+
+    /** No such instance exists. After a renewal, this node may also have an older one: the caller must register. */
+    record NotFound() implements Outcome {}
+
+    /** This node has a newer registration than the Eureka server that renews. */
+    record Conflict(LiveInstance held) implements Outcome {}
+
+    /** The change failed. {@code why} is a text for the caller. */
+    record Refused(Reason reason, String why) implements Outcome {}
+
+    /** The change waits for the log, at most about two seconds. The result may arrive on a thread of the store. */
+    record Pending(CompletableFuture<Outcome> result) implements Outcome {}
+
+    /** Why a change failed. Except after {@link #IN_DOUBT}, nothing was changed. */
+    enum Reason {
+        FORBIDDEN,
+        /** The id exists in the other mode. */
+        WRONG_MODE,
+        PRECONDITION_FAILED,
+        /** A limit of the registry or of the namespace is reached. */
+        FULL,
+        /** This node takes no such writes now. Another node may. */
+        NOT_READY,
+        NO_QUORUM,
+        /** The change went to the log, and no quorum answered in time. Repeating it does no harm. */
+        IN_DOUBT,
+        DISK_FULL,
+        /** This node keeps no persistent entries, or its store has stopped. */
+        NO_STORE
+    }
+
+    default boolean isSuccess() {
+        return this instanceof Done || this instanceof Committed;
+    }
+
+    /** The final outcome, which is never {@link Pending}. */
+    default CompletableFuture<Outcome> settled() {
+        return this instanceof Pending pending
+                ? pending.result().thenCompose(Outcome::settled)
+                : CompletableFuture.completedFuture(this);
+    }
+
+    /** Converts the answer of the store. */
+    static Outcome of(ProposeResult result) {
+        if (result instanceof ProposeResult.Committed committed) {
+            return new Committed(committed.version(), committed.seq());
+        } else if (result instanceof ProposeResult.Conflict conflict) {
+            return new Refused(
+                    Reason.PRECONDITION_FAILED,
+                    conflict.version() == 0
+                            ? "there is no persistent entry of this id"
+                            : "the entry has version " + conflict.version());
+        } else if (result instanceof ProposeResult.NoQuorum none) {
+            return new Refused(
+                    none.fate() == ProposeResult.Fate.UNKNOWN ? Reason.IN_DOUBT : Reason.NO_QUORUM, none.why());
+        } else if (result instanceof ProposeResult.DiskFull full) {
+            return new Refused(Reason.DISK_FULL, full.why());
+        } else if (result instanceof ProposeResult.Full full) {
+            return new Refused(Reason.FULL, full.why());
+        } else if (result instanceof ProposeResult.Refused refused) {
+            return new Refused(Reason.NO_STORE, refused.why());
+        }
+        return new NotFound();
+    }
+
+    /** Converts the answer of the replica. */
+    static Outcome of(RequestOutcome outcome) {
+        if (outcome instanceof RequestOutcome.Done) {
+            return new Done();
+        } else if (outcome instanceof RequestOutcome.Conflict newer) {
+            return new Conflict(newer.held());
+        }
+        return outcome instanceof RequestOutcome.NotReady not
+                ? new Refused(Reason.NOT_READY, not.why())
+                : new NotFound();
+    }
+}

@@ -1,0 +1,145 @@
+package io.rollcall.server.registry;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.access.VipRules;
+import io.rollcall.server.platform.namespace.Namespace;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a caller may change and read, for every protocol, and writes each refusal to the audit log. Without an
+ * access file, everybody may do everything. Thread-safe.
+ */
+public final class Permissions {
+
+    private static final int FORBIDDEN = 403;
+
+    private volatile @Nullable AccessControl access;
+
+    Permissions() {}
+
+    /** Applies an access file to all later requests. */
+    public void enforce(AccessControl newAccess) {
+        access = newAccess;
+    }
+
+    /** Explains why a caller may not read a namespace; empty if it may. A protocol must ask before each read. */
+    public Optional<Outcome.Refused> refusalToRead(Caller caller, Namespace namespace) {
+        Identity identity = caller.identity();
+        String why = identity == null ? anonymous() : identity.refusalToRead(namespace);
+        return Optional.ofNullable(why == null ? null : refuse(caller, "namespace " + namespace, why));
+    }
+
+    /** Returns the instances of a batch that the caller may not change, and audits them as one refusal. */
+    public Set<InstanceKey> refused(Caller caller, Stream<InstanceKey> batch) {
+        List<InstanceKey> refused =
+                batch.filter(key -> whyNot(caller, key) != null).toList();
+        if (!refused.isEmpty()) {
+            InstanceKey first = refused.get(0);
+            String more = refused.size() == 1 ? "" : " and " + (refused.size() - 1) + " more";
+            refuse(caller, Namespace.shown(first) + more, Objects.requireNonNull(whyNot(caller, first)));
+        }
+        return Set.copyOf(refused);
+    }
+
+    /** Null if the caller may change or renew an instance. */
+    Outcome.@Nullable Refused refusal(Caller caller, InstanceKey key) {
+        String why = whyNot(caller, key);
+        return why == null ? null : refuse(caller, Namespace.shown(key).toString(), why);
+    }
+
+    /**
+     * Null if the caller may make a change.
+     *
+     * @param held finds the present instance of a key
+     */
+    Outcome.@Nullable Refused refusal(
+            Caller caller, Change change, Function<InstanceKey, @Nullable LiveInstance> held) {
+        Outcome.Refused refusal = refusal(caller, change.key());
+        Identity identity = caller.identity();
+        if (refusal != null || identity == null) {
+            return refusal;
+        }
+        if (change instanceof Change.Register register) {
+            return refusal(caller, identity, register.incoming().instance());
+        }
+        if (change instanceof Change.SetMode move && move.mode() == Mode.PERSISTENT) {
+            // A persistent entry would keep a foreign virtual address for ever.
+            LiveInstance present = held.apply(move.key());
+            return present == null
+                    ? null
+                    : refusal(caller, identity, present.encoded().instance());
+        }
+        return change instanceof Change.Restore && !identity.has(Role.ADMIN)
+                ? refuse(caller, Namespace.shown(change.key()).toString(), identity.lacks(Role.ADMIN))
+                : null;
+    }
+
+    private @Nullable String whyNot(Caller caller, InstanceKey key) {
+        Identity identity = caller.identity();
+        if (caller.isEurekaServer() && !Namespace.of(key).isPublic()) {
+            return "Eureka servers replicate only the namespace public";
+        }
+        if (identity == null) {
+            return anonymous();
+        }
+        if (caller.isEurekaServer()) {
+            return identity.has(Role.EUREKA) ? null : identity.lacks(Role.EUREKA);
+        }
+        return identity.refusalToChange(key.app());
+    }
+
+    private @Nullable String anonymous() {
+        AccessControl control = access;
+        return control == null || control.admitsAnonymous() ? null : "this registry needs a name and a secret";
+    }
+
+    /** Checks the virtual addresses of an instance. */
+    private Outcome.@Nullable Refused refusal(Caller caller, Identity identity, Instance instance) {
+        AccessControl control = access;
+        if (control == null || identity.role() != Role.REGISTER) {
+            return null;
+        }
+        VipRules.Foreign foreign = control.vips().check(identity, Namespace.of(instance.key()), instance.vips());
+        if (!foreign.refused().isEmpty()) {
+            return refuse(caller, Namespace.shown(instance.key()).toString(), foreign.refusal(identity));
+        }
+        if (!foreign.tolerated().isEmpty()) {
+            String request = line(caller, Namespace.shown(instance.key()).toString());
+            control.audit().tolerated(sender(caller), request, foreign.advice(identity));
+        }
+        return null;
+    }
+
+    private Outcome.Refused refuse(Caller caller, String subject, String why) {
+        AccessControl control = access;
+        if (control != null) {
+            control.audit().refused(sender(caller), line(caller, subject), FORBIDDEN, Excerpt.of(why, 300));
+        }
+        return new Outcome.Refused(Outcome.Reason.FORBIDDEN, why);
+    }
+
+    private static String line(Caller caller, String subject) {
+        return caller.request().get() + " (" + subject + ")";
+    }
+
+    private static AuditLog.Sender sender(Caller caller) {
+        Identity identity = caller.identity();
+        return new AuditLog.Sender(
+                Objects.requireNonNullElse(caller.address(), InetAddress.getLoopbackAddress()),
+                identity == null ? "" : identity.name());
+    }
+}
