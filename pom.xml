@@ -55,6 +55,7 @@
     <grizzly.version>4.0.2</grizzly.version>
     <woodstox.version>7.2.0</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <dnsjava.version>3.7.1</dnsjava.version>
     <ratis.version>3.3.0</ratis.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.17.2</micrometer.version>
@@ -176,6 +177,11 @@
         <groupId>com.fasterxml.woodstox</groupId>
         <artifactId>woodstox-core</artifactId>
         <version>${woodstox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dnsjava</groupId>
+        <artifactId>dnsjava</artifactId>
+        <version>${dnsjava.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

@@ -49,6 +49,10 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -100,6 +104,15 @@
                   <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
                   <excludes>
                     <exclude>org/jspecify/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- From Java 18 on, the JVM would take dnsjava as the provider of all its name look-ups. -->
+                <filter>
+                  <artifact>dnsjava:dnsjava</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>META-INF/versions/18/**</exclude>
+                    <exclude>org/xbill/DNS/spi/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

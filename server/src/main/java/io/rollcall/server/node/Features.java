@@ -5,6 +5,8 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.consul.ConsulFeature;
+import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.metrics.MetricsFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
@@ -21,6 +23,8 @@ public final class Features {
             new PeersFeature(),
             new EurekaFeature(),
             new NativeApiFeature(),
+            new DnsFeature(),
+            new ConsulFeature(),
             // Further protocols go here.
             new MetricsFeature());
 

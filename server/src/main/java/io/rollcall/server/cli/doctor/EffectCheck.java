@@ -1,14 +1,17 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds settings that are given and have no effect, because of the value of another one. */
 record EffectCheck(Config config) implements Check {
@@ -34,6 +37,10 @@ record EffectCheck(Config config) implements Check {
                     HAS_MEMBERS.or(HAS_PEERS.negate()),
                     "a node with peers stores persistent entries only if there are raft.members"),
             new Rule(
+                    "proxies\\.restart-grace",
+                    HAS_PEERS.or(isGiven(Keys.EUREKA_PEERS)).negate(),
+                    "a node with peers copies the instances from them"),
+            new Rule(
                     "health\\.(checks|allow|parallel)",
                     config -> config.get(Keys.HEALTH_ENABLED),
                     "health.enabled is false"));
@@ -46,6 +53,15 @@ record EffectCheck(Config config) implements Check {
         return config -> config.get(key).isPresent();
     }
 
+    /** The first key of a feature turns it on, and the others need that. */
+    private static Stream<Rule> whileOn(Feature feature) {
+        List<Key<?>> keys = feature.keys();
+        return keys.stream()
+                .skip(1)
+                .map(key -> new Rule(
+                        Pattern.quote(key.name()), feature::isOn, keys.get(0).name() + " does not turn it on"));
+    }
+
     @Override
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
@@ -53,7 +69,7 @@ record EffectCheck(Config config) implements Check {
             if (config.setting(key).source().equals("default")) {
                 continue;
             }
-            RULES.stream()
+            Stream.concat(RULES.stream(), Features.ALL.stream().flatMap(EffectCheck::whileOn))
                     .filter(rule -> Pattern.matches(rule.keys, key.name()) && !rule.hasEffect.test(config))
                     .limit(1)
                     .forEach(rule -> found.add(Finding.problem(

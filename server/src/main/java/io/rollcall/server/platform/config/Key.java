@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -103,6 +104,29 @@ public record Key<T>(
         Function<String, Optional<Integer>> reading =
                 text -> text.isBlank() ? Optional.empty() : Optional.of(number.apply(text));
         return new Key<>(name, "", "0 to 65535", meaning, reading, Kind.SCALAR);
+    }
+
+    public static Key<String> text(
+            String name, String fallback, String allowed, String meaning, Predicate<String> allows) {
+        return new Key<>(name, fallback, allowed, meaning, text -> {
+            if (!allows.test(text)) {
+                throw new IllegalArgumentException("not allowed");
+            }
+            return text;
+        });
+    }
+
+    /** A key with a long value: the error message names the wrong part instead of repeating the whole value. */
+    public static <T> Key<T> parts(
+            String name, String fallback, String allowed, String meaning, Kind kind, Function<String, T> reading) {
+        Function<String, T> namingThePart = text -> {
+            try {
+                return reading.apply(text);
+            } catch (IllegalArgumentException wrong) {
+                throw new WrongPartException(wrong);
+            }
+        };
+        return new Key<>(name, fallback, allowed, meaning, namingThePart, kind);
     }
 
     /** A key for a duration; default and bounds are written as in a file. */

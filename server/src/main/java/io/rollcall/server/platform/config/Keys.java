@@ -183,6 +183,14 @@ public final class Keys {
                     "30s",
                     "The longest time for which a starting node exercises its code, at a temporary second node in the same process, before it reports ready; 0s turns it off."));
 
+    public static final Key<Duration> RESTART_GRACE = add(
+            Key.duration(
+                    "proxies.restart-grace",
+                    "90s",
+                    "0s",
+                    "1h",
+                    "After a restart of a node without peers, DNS and the Consul catalog answer with an error in place of an empty list for this long, so that proxies keep their servers."));
+
     static {
         addAll(ReplicatorSettings.class);
         addAll(ReplicaSettings.class);
@@ -310,12 +318,7 @@ public final class Keys {
 
     private static Key<String> text(
             String name, String fallback, String allowed, String meaning, Predicate<String> allows) {
-        return add(new Key<>(name, fallback, allowed, meaning, text -> {
-            if (!allows.test(text)) {
-                throw new IllegalArgumentException("not allowed");
-            }
-            return text;
-        }));
+        return add(Key.text(name, fallback, allowed, meaning, allows));
     }
 
     /** Returns the path with a slash at its start and none at its end; empty for the root. */
@@ -341,17 +344,9 @@ public final class Keys {
         return parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form));
     }
 
-    /** A key with a long value: the error message names the wrong part instead of repeating the whole value. */
     private static <T> Key<T> parts(
             String name, String fallback, String allowed, String meaning, Key.Kind kind, Function<String, T> reading) {
-        Function<String, T> namingThePart = text -> {
-            try {
-                return reading.apply(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new Key.WrongPartException(wrong);
-            }
-        };
-        return add(new Key<>(name, fallback, allowed, meaning, namingThePart, kind));
+        return add(Key.parts(name, fallback, allowed, meaning, kind, reading));
     }
 
     private static <T> Key<T> add(Key<T> key) {

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
+import io.rollcall.server.platform.http.reply.HeldRequest;
 import io.rollcall.server.platform.http.reply.InFlight;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -249,7 +250,9 @@ final class RequestDispatcher extends HttpHandler {
     private void answer(Route route, Request request, Response response, byte[] body) {
         try {
             Reply reply = route.handler().answer(request, response, body);
-            if (reply != null) {
+            if (reply instanceof Reply.Held held) {
+                new HeldRequest(sender, request, response, held).begin();
+            } else if (reply != null) {
                 sender.send(request, response, reply);
             }
         } catch (ProblemException refused) {

@@ -21,8 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class RegistryReader {
     private final HeapBudget budget;
     private final long cacheBytes;
     private final AtomicLong usedBytes = new AtomicLong();
+    private final List<DerivedCache<?, ?>> derivedCaches = new CopyOnWriteArrayList<>();
     private final OutsideHeap outsideHeap = new OutsideHeap();
     private final Map<Rendering.Format, TimeHistogram> renderTimes = new EnumMap<>(Rendering.Format.class);
 
@@ -81,7 +84,9 @@ public final class RegistryReader {
 
     /** Fits the caches to the room that the heap budget has for them now. Must be called regularly. */
     public void trim() {
-        long capacity = budget.capacity(Share.CACHED_ANSWERS);
+        derivedCaches.forEach(DerivedCache::trim);
+        long capacity = budget.capacity(Share.CACHED_ANSWERS)
+                - derivedCaches.stream().mapToLong(DerivedCache::bytes).sum();
         long blocks = renderer.trim(() -> publisher.all().values(), capacity);
         var eviction = answers.policy().eviction().orElseThrow();
         eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
@@ -234,6 +239,29 @@ public final class RegistryReader {
                 ? null
                 : publisher.current(namespace).applications().get(namespace.stored(application));
         return view == null ? List.of() : renderer.endpoints(view);
+    }
+
+    /** The object that each change in a namespace replaces. */
+    public Object source(Namespace namespace) {
+        return publisher.current(namespace).applications();
+    }
+
+    /** The object that each change of an application replaces; null if the application does not exist. */
+    public @Nullable Object source(Namespace namespace, String application) {
+        return publisher.current(namespace).applications().get(namespace.stored(application));
+    }
+
+    /**
+     * Creates a cache for what a protocol derives from a {@link #source}. It gets an eighth of the room for cached answers.
+     *
+     * @param bytes the heap of a key and its value
+     */
+    public <K, V> DerivedCache<K, V> newCache(ToLongBiFunction<K, V> bytes) {
+        DerivedCache<K, V> cache =
+                new DerivedCache<>(() -> Math.min(cacheBytes, budget.capacity(Share.CACHED_ANSWERS)) / 8, bytes);
+        derivedCaches.add(cache);
+        budget.report(Share.CACHED_ANSWERS, cache::bytes);
+        return cache;
     }
 
     /** The version of a namespace's view on this node. It rises with each change while the namespace exists. */

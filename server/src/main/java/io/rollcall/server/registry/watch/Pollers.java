@@ -30,7 +30,7 @@ public final class Pollers {
     }
 
     /** Counts a request that is answered after {@code wait} at the latest. The next one is expected after that. */
-    void polled(InetAddress address, Duration wait) {
+    public void polled(InetAddress address, Duration wait) {
         long now = nanos.getAsLong();
         if (polls.size() >= MAX_ADDRESSES && !polls.containsKey(address)) {
             return;

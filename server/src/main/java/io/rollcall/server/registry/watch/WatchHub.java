@@ -90,6 +90,18 @@ public final class WatchHub {
         return admission.admit(address);
     }
 
+    /**
+     * Counts a waiting client of another protocol against the limits of watchers. Returns why it is refused; otherwise the
+     * caller must call {@link #release}.
+     */
+    public Optional<String> reserve(InetAddress address) {
+        return admission.reserve(address);
+    }
+
+    public void release(InetAddress address) {
+        admission.free(address);
+    }
+
     public Pollers pollers() {
         return pollers;
     }

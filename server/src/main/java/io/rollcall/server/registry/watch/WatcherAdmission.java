@@ -12,6 +12,10 @@ final class WatcherAdmission {
     private final WatchLimits limits;
     private final LimitHits limitHits;
     private final AtomicInteger admitted = new AtomicInteger();
+
+    /** The part of the admitted clients that the hub serves. */
+    private final AtomicInteger watchers = new AtomicInteger();
+
     private final ConcurrentHashMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
@@ -22,6 +26,15 @@ final class WatcherAdmission {
 
     /** Reserves a place, or returns why the watcher is refused. */
     Optional<String> admit(InetAddress address) {
+        Optional<String> refusal = reserve(address);
+        if (refusal.isEmpty()) {
+            watchers.incrementAndGet();
+        }
+        return refusal;
+    }
+
+    /** The same for a client that the hub does not serve. */
+    Optional<String> reserve(InetAddress address) {
         if (closed) {
             return Optional.of("this node is stopping; watch another");
         }
@@ -31,7 +44,7 @@ final class WatcherAdmission {
             return Optional.of("this node has " + limits.watchers() + " watchers; watch another");
         }
         if (byAddress.merge(address, 1, Integer::sum) > limits.perAddress()) {
-            release(address);
+            free(address);
             limitHits.count(Keys.LIMIT_WATCHERS_PER_ADDRESS);
             return Optional.of("this node has " + limits.perAddress() + " watchers of your address; watch another");
         }
@@ -39,12 +52,18 @@ final class WatcherAdmission {
     }
 
     void release(InetAddress address) {
+        watchers.decrementAndGet();
+        free(address);
+    }
+
+    /** Undoes {@link #reserve}. */
+    void free(InetAddress address) {
         byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
         admitted.decrementAndGet();
     }
 
     int count() {
-        return admitted.get();
+        return watchers.get();
     }
 
     void close() {

@@ -79,7 +79,10 @@ public final class AccessFilter extends BaseFilter {
         long began = refusals.nanos().getAsLong();
         DataChunk header = authorization(request.getHeaders());
         if (header == null) {
-            return decide(context, request, Verdict.Refused.NOTHING_SENT, began);
+            String token = route.tokenHeader().isEmpty() ? null : request.getHeader(route.tokenHeader());
+            return token == null
+                    ? decide(context, request, Verdict.Refused.NOTHING_SENT, began)
+                    : check(context, request, "Bearer " + token, began);
         }
         ByteChunk bytes = HeaderBytes.bytes(header);
         AccessFile.Entry known =
@@ -87,8 +90,12 @@ public final class AccessFilter extends BaseFilter {
         if (known != null) {
             return decide(context, request, new Verdict.Known(known), began);
         }
+        return check(context, request, header.toString(), began);
+    }
+
+    private NextAction check(FilterChainContext context, HttpRequestPacket request, String header, long began) {
         CompletableFuture<Verdict> check =
-                access.credentials().check(header.toString(), ClientAddress.orLoopback(context.getConnection()));
+                access.credentials().check(header, ClientAddress.orLoopback(context.getConnection()));
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }

@@ -14,7 +14,7 @@ public final class ClientAddress {
         return connection.getPeerAddress() instanceof InetSocketAddress peer ? peer.getAddress() : null;
     }
 
-    static InetAddress orLoopback(Connection<?> connection) {
+    public static InetAddress orLoopback(Connection<?> connection) {
         InetAddress address = of(connection);
         return address == null ? InetAddress.getLoopbackAddress() : address;
     }

@@ -32,6 +32,15 @@ public sealed interface Reply {
      */
     record Later(Supplier<CompletableFuture<Whole>> start) implements Reply {}
 
+    /**
+     * The answer of a direct resource to a long poll, on a route that is not
+     * immediate. The request waits without a thread. The resource must limit how many wait, as watchers.
+     *
+     * @param until must complete at some point; it is cancelled if the client disconnects
+     * @param then creates the response, on a worker
+     */
+    record Held(CompletableFuture<?> until, Supplier<Reply> then) implements Reply {}
+
     static Whole of(int status, Map<String, String> headers, byte[] body) {
         // Grizzly does not know this status, and would call it CUSTOM. Jersey sends no text.
         HttpStatus known = status == 507 ? HttpStatus.newHttpStatus(status, "") : HttpStatus.getHttpStatus(status);

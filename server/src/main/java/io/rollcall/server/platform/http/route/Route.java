@@ -26,6 +26,7 @@ public record Route(
         boolean isImmediate,
         int mostBodyBytes,
         boolean needsSync,
+        String tokenHeader,
         RouteHandler handler,
         @Nullable FastPath fastPath,
         int segmentsAfterApp,

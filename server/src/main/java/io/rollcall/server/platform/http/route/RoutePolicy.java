@@ -26,6 +26,9 @@ public @interface RoutePolicy {
     /** Whether the answer contains instances, so that the node must first have synchronized with the others. */
     boolean needsSync() default false;
 
+    /** A header that may carry a Bearer secret, for clients that cannot send it in the usual one; empty for none. */
+    String tokenHeader() default "";
+
     /** Answers the frequent requests of this route without its resource; {@code FastPath.class} stands for none. */
     Class<? extends FastPath> fastPath() default FastPath.class;
 }

@@ -72,6 +72,7 @@ public record RouteReader(
                     policy.immediate(),
                     policy.body().bytes(config),
                     policy.needsSync(),
+                    policy.tokenHeader(),
                     handler,
                     verb.equals("HEAD") ? null : fastPath(policy, method),
                     PathTemplate.segmentsAfterApp(template),

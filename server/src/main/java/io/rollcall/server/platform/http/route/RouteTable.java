@@ -39,6 +39,7 @@ public final class RouteTable {
                 true,
                 unmatchedBodyBytes,
                 false,
+                "",
                 (request, response, body) -> explain(request.getRequest()),
                 null,
                 PathTemplate.ABSENT,

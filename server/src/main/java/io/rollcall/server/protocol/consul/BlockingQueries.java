@@ -1,0 +1,125 @@
+package io.rollcall.server.protocol.consul;
+
+import io.rollcall.client.loop.Loop;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that wait until the index of their answer changes. They cost no thread, and each answer is checked once
+ * for all that wait for it. Any thread may call the methods; the state belongs to the loop.
+ */
+final class BlockingQueries {
+
+    /** Changes that follow a check within this time are checked together. */
+    private static final Duration MIN_PAUSE = Duration.ofMillis(10);
+
+    /** A slow check is followed by a longer pause, so that checks take at most a quarter of a processor. */
+    private static final int PAUSE_FACTOR = 3;
+
+    private final Catalog catalog;
+    private final Loop loop;
+    private final Map<CatalogQuery, Group> groups = new HashMap<>();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicBoolean isCheckDue = new AtomicBoolean();
+    private long nextCheckNanos;
+    private boolean stopped;
+
+    private record Waiter(long index, CompletableFuture<Void> over) {}
+
+    private static final class Group {
+        final Set<Waiter> waiters = new LinkedHashSet<>();
+
+        /** The source of the answer at the last check. */
+        WeakReference<@Nullable Object> checked = new WeakReference<>(null);
+    }
+
+    BlockingQueries(Catalog catalog, Loop loop) {
+        this.catalog = catalog;
+        this.loop = loop;
+        this.nextCheckNanos = loop.nanos();
+    }
+
+    /** Completes when the answer has another index, the time is over, or the node stops. The caller may cancel it. */
+    CompletableFuture<Void> await(CatalogQuery query, long index, Duration time) {
+        Waiter waiter = new Waiter(index, new CompletableFuture<>());
+        waiting.incrementAndGet();
+        Loop.Timer timer = loop.after(time, () -> waiter.over.complete(null));
+        loop.execute(() -> add(query, waiter));
+        CompletableFuture<Void> unused = waiter.over.whenComplete((nothing, cancelled) -> {
+            timer.cancel();
+            waiting.decrementAndGet();
+            loop.execute(() -> remove(query, waiter));
+        });
+        return waiter.over;
+    }
+
+    private void add(CatalogQuery query, Waiter waiter) {
+        // The answer may have changed since the request read it.
+        if (stopped || catalog.document(query).index() != waiter.index) {
+            waiter.over.complete(null);
+            return;
+        }
+        groups.computeIfAbsent(query, unused -> new Group()).waiters.add(waiter);
+    }
+
+    private void remove(CatalogQuery query, Waiter waiter) {
+        Group group = groups.get(query);
+        if (group != null && group.waiters.remove(waiter) && group.waiters.isEmpty()) {
+            groups.remove(query);
+        }
+    }
+
+    /** Notes a change of the registry. It does not block. */
+    void changed() {
+        if (waiting.get() > 0 && isCheckDue.compareAndSet(false, true)) {
+            loop.execute(this::checkInTurn);
+        }
+    }
+
+    private void checkInTurn() {
+        long early = nextCheckNanos - loop.nanos();
+        if (early > 0) {
+            loop.after(Duration.ofNanos(early), this::checkInTurn);
+            return;
+        }
+        isCheckDue.set(false);
+        long begin = loop.nanos();
+        groups.forEach(this::check);
+        long end = loop.nanos();
+        nextCheckNanos = end + Math.max(MIN_PAUSE.toNanos(), PAUSE_FACTOR * (end - begin));
+    }
+
+    private void check(CatalogQuery query, Group group) {
+        Object source = catalog.source(query);
+        if (source != null && group.checked.refersTo(source)) {
+            return;
+        }
+        group.checked = new WeakReference<>(source);
+        long index = catalog.document(query).index();
+        for (Waiter waiter : group.waiters) {
+            if (waiter.index != index) {
+                waiter.over.complete(null);
+            }
+        }
+    }
+
+    int waiting() {
+        return waiting.get();
+    }
+
+    /** Ends all waits, also later ones. */
+    void stop() {
+        loop.execute(() -> {
+            stopped = true;
+            groups.values().forEach(group -> group.waiters.forEach(waiter -> waiter.over.complete(null)));
+        });
+    }
+}

@@ -1,0 +1,135 @@
+package io.rollcall.server.protocol.consul;
+
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.connections.ConnectionMemory;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.guard.ClientAddress;
+import io.rollcall.server.platform.http.guard.LoginChallenge;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.DirectResource;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.registry.routing.RestartGrace;
+import io.rollcall.server.registry.watch.WatchHub;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.glassfish.grizzly.http.server.Request;
+
+/** The four routes of Consul that Traefik and Prometheus read. */
+@Path("/v1")
+public final class CatalogResource implements DirectResource {
+
+    private static final String TOKEN = "X-Consul-Token";
+    private static final int FULL_RETRY_SECONDS = 5;
+
+    /** The heap of a waiting request for each character of its query, in all copies and parameters. */
+    private static final int CHARACTER_BYTES = 64;
+
+    private final NodeContext node;
+    private final WatchHub watches;
+    private final Catalog catalog;
+    private final BlockingQueries blocking;
+    private final RestartGrace grace;
+
+    CatalogResource(NodeContext node, Catalog catalog, BlockingQueries blocking, RestartGrace grace) {
+        this.node = node;
+        this.watches = node.core().watches();
+        this.catalog = catalog;
+        this.blocking = blocking;
+        this.grace = grace;
+    }
+
+    @GET
+    @Path("catalog/services")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    public Reply names(Request request, byte[] body) {
+        CatalogRequest asked = new CatalogRequest(request);
+        return answer(asked, new CatalogQuery.Names(asked.namespace()));
+    }
+
+    @GET
+    @Path("health/service/{name}")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    public Reply instances(Request request, byte[] body) {
+        CatalogRequest asked = new CatalogRequest(request);
+        return answer(asked, asked.instances());
+    }
+
+    @GET
+    @Path("health/state/any")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    public Reply checks(Request request, byte[] body) {
+        CatalogRequest asked = new CatalogRequest(request);
+        return answer(asked, new CatalogQuery.Checks(asked.namespace()));
+    }
+
+    /** Prometheus asks for the name of the data center. */
+    @GET
+    @Path("agent/self")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, tokenHeader = TOKEN)
+    public Reply agent(Request request, byte[] body) {
+        String document = "{\"Config\":{\"Datacenter\":\"" + CatalogJson.DATACENTER + "\"}}";
+        return Reply.of(200, Map.of("Content-Type", "application/json"), document.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Reply answer(CatalogRequest asked, CatalogQuery query) {
+        long index = asked.index();
+        Duration time = asked.waitTime();
+        Request request = asked.request();
+        InetAddress address = ClientAddress.orLoopback(request.getRequest().getConnection());
+        if (isWithheld(query)) {
+            return restarted();
+        }
+        Catalog.Document document = catalog.document(query);
+        if (document.index() != index) {
+            watches.pollers().polled(address);
+            return catalog.reply(query, document);
+        }
+        int queryBytes =
+                CHARACTER_BYTES * request.getRequest().getQueryStringDC().getLength();
+        Optional<String> full = ConnectionMemory.of(request.getRequest().getConnection())
+                .startWatch(query.bytes() + queryBytes)
+                .or(() -> watches.reserve(address));
+        if (full.isPresent()) {
+            return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
+        }
+        watches.pollers().polled(address, time);
+        BooleanSupplier hasAccess = Admission.whileCurrent(request.getRequest());
+        CompletableFuture<Void> over = blocking.await(query, index, time);
+        CompletableFuture<Void> unused = over.whenComplete((nothing, cancelled) -> watches.release(address));
+        return new Reply.Held(over, () -> hasAccess.getAsBoolean() ? current(query) : accessEnded());
+    }
+
+    private Reply current(CatalogQuery query) {
+        if (!node.mayBeRead()) {
+            return Problem.notReady("this node is no longer synchronized; ask another")
+                    .reply();
+        }
+        return isWithheld(query) ? restarted() : catalog.reply(query, catalog.document(query));
+    }
+
+    /** After a restart, a list lacks applications, and an unknown application may still return. */
+    private boolean isWithheld(CatalogQuery query) {
+        return !grace.isOver() && !(query instanceof CatalogQuery.Instances && catalog.source(query) != null);
+    }
+
+    private static Reply restarted() {
+        return Problem.notReady("this node has restarted, and instances are still registering again"
+                        + " (proxies.restart-grace); keep the servers that you have")
+                .reply();
+    }
+
+    private static Reply accessEnded() {
+        return new Problem(401, "Unknown credentials", "this secret was removed while the request waited")
+                .reply(Map.of(LoginChallenge.HEADER, LoginChallenge.PASSWORD));
+    }
+}

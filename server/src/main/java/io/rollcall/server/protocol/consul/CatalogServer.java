@@ -1,0 +1,62 @@
+package io.rollcall.server.protocol.consul;
+
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.registry.routing.RestartGrace;
+import io.rollcall.server.registry.view.ChangeFeed;
+import java.util.List;
+
+/** The catalog of one node. */
+final class CatalogServer implements Feature.Part {
+
+    private final Catalog catalog;
+    private final BlockingQueries blocking;
+    private final RestartGrace grace;
+    private final CatalogResource resource;
+    private final ChangeFeed.Subscription subscription;
+
+    private CatalogServer(NodeContext node) {
+        boolean needsTls = node.config().get(Keys.TLS_KEY_FILE).isPresent()
+                && node.config().get(Keys.TLS_REQUIRED);
+        grace = new RestartGrace(node.config(), "consul", needsTls ? "https" : "http", node.environment()::nanos);
+        catalog = new Catalog(node.reader());
+        blocking = new BlockingQueries(catalog, node.environment().loop("catalog"));
+        resource = new CatalogResource(node, catalog, blocking, grace);
+        subscription = node.reader().changes().subscribe(key -> blocking.changed());
+    }
+
+    /** The return type keeps the JVM from loading this class when it verifies {@link ConsulFeature}. */
+    static Feature.Part of(NodeContext node) {
+        return new CatalogServer(node);
+    }
+
+    @Override
+    public List<?> routes() {
+        return List.of(resource);
+    }
+
+    @Override
+    public void start() {
+        grace.start();
+    }
+
+    @Override
+    public void metrics(MetricPage page) {
+        page.gauge("registry_consul_blocking_queries", "Requests of the Consul catalog that wait for a change")
+                .add(blocking.waiting());
+        page.counter("registry_consul_renderings_total", "Answers of the Consul catalog that no cache had")
+                .add(catalog.renderings());
+    }
+
+    @Override
+    public void stopping() {
+        blocking.stop();
+    }
+
+    @Override
+    public void close() {
+        subscription.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** The read-only part of Consul's HTTP API that Traefik and Prometheus use to find services. */
+@NullMarked
+package io.rollcall.server.protocol.consul;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,186 @@
+package io.rollcall.server.protocol.dns;
+
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers queries over TCP, on one thread that never waits for a client. At the limit of connections, a new one replaces
+ * the one that has been idle longest, so clients that hold connections open lock nobody out.
+ */
+final class TcpListener implements Runnable {
+
+    /** A connection that completes no query for this long is closed. */
+    static final Duration IDLE = Duration.ofSeconds(10);
+
+    private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
+    private static final long SWEEP_MILLIS = 250;
+
+    /** The kernel's default costs megabytes for each client that does not read. */
+    private static final int SEND_BUFFER = 65_536;
+
+    private final ServerSocketChannel server;
+    private final Selector selector;
+    private final SelectionKey accepting;
+    private final Responder responder;
+    private final HeapBudget budget;
+    private final DnsMetrics metrics;
+    private final LongSupplier nanos;
+    private final int maxConnections;
+
+    /** The least recently active one first. */
+    private final Set<TcpConnection> connections = new LinkedHashSet<>();
+
+    private volatile boolean stopped;
+
+    TcpListener(
+            ServerSocketChannel server,
+            Responder responder,
+            HeapBudget budget,
+            DnsMetrics metrics,
+            LongSupplier nanos,
+            int maxConnections)
+            throws IOException {
+        this.server = server;
+        this.selector = Selector.open();
+        this.accepting = server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+        this.responder = responder;
+        this.budget = budget;
+        this.metrics = metrics;
+        this.nanos = nanos;
+        this.maxConnections = maxConnections;
+    }
+
+    @Override
+    public void run() {
+        try (selector;
+                server) {
+            while (!stopped) {
+                boolean isPaused = accepting.interestOps() == 0;
+                selector.select(this::handle, SWEEP_MILLIS);
+                if (isPaused) {
+                    accepting.interestOps(SelectionKey.OP_ACCEPT);
+                }
+                closeIdle();
+            }
+        } catch (IOException failed) {
+            log.error("DNS over TCP has stopped; restart this node", failed);
+        } finally {
+            List.copyOf(connections).forEach(this::close);
+        }
+    }
+
+    /** Makes {@link #run} close all sockets and return. Any thread may call this. */
+    void stop() {
+        stopped = true;
+        selector.wakeup();
+    }
+
+    private void handle(SelectionKey key) {
+        if (!(key.attachment() instanceof TcpConnection connection)) {
+            accept();
+            return;
+        }
+        try {
+            if (key.isValid() && connection.proceed()) {
+                if (connection.isAllowed) {
+                    markActive(connection);
+                } else {
+                    close(connection);
+                }
+            }
+        } catch (IOException ended) {
+            log.debug("a DNS connection has ended", ended);
+            close(connection);
+        }
+    }
+
+    private void accept() {
+        try {
+            SocketChannel channel = server.accept();
+            if (channel != null && !admit(channel)) {
+                channel.close();
+            }
+        } catch (IOException failed) {
+            // Without a pause, a process that has no file descriptors left would try again at full speed.
+            accepting.interestOps(0);
+            log.warn("DNS cannot accept a connection: {}", failed.getMessage());
+        }
+    }
+
+    private boolean admit(SocketChannel channel) {
+        InetAddress client = channel.socket().getInetAddress();
+        if (!reserve(client)) {
+            return false;
+        }
+        try {
+            channel.configureBlocking(false);
+            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            channel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER);
+            SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
+            TcpConnection connection = new TcpConnection(key, client, responder, budget);
+            key.attach(connection);
+            markActive(connection);
+            metrics.connections(connections.size());
+            return true;
+        } catch (IOException gone) {
+            budget.giveBack(Share.CONNECTIONS, TcpConnection.BYTES);
+            return false;
+        }
+    }
+
+    /** Takes room for a connection. Clients outside {@code dns.allow} replace nobody, and are replaced first. */
+    private boolean reserve(InetAddress client) {
+        if (connections.size() < maxConnections && budget.tryTake(Share.CONNECTIONS, TcpConnection.BYTES)) {
+            return true;
+        }
+        metrics.connectionDropped();
+        if (connections.isEmpty() || !responder.isAllowed(client)) {
+            return false;
+        }
+        close(connections.stream()
+                .filter(connection -> !connection.isAllowed)
+                .findFirst()
+                .orElse(connections.iterator().next()));
+        budget.take(Share.CONNECTIONS, TcpConnection.BYTES);
+        return true;
+    }
+
+    private void markActive(TcpConnection connection) {
+        connection.activeNanos = nanos.getAsLong();
+        connections.remove(connection);
+        connections.add(connection);
+    }
+
+    private void closeIdle() {
+        long now = nanos.getAsLong();
+        while (!connections.isEmpty() && now - connections.iterator().next().activeNanos >= IDLE.toNanos()) {
+            close(connections.iterator().next());
+        }
+    }
+
+    private void close(TcpConnection connection) {
+        if (connections.remove(connection)) {
+            budget.giveBack(Share.CONNECTIONS, TcpConnection.BYTES);
+            metrics.connections(connections.size());
+        }
+        try {
+            connection.close();
+        } catch (IOException failed) {
+            log.debug("a DNS connection did not close well", failed);
+        }
+    }
+}
