@@ -20,7 +20,7 @@ public interface Environment extends AutoCloseable {
      * How an HTTP port treats its clients, beyond what the configuration says.
      *
      * @param firstByte time until a new connection must send its first byte of HTTP, after its TLS handshake
-     * @param stalledClient a client that reads nothing of its answer for this time is disconnected
+     * @param stalledClient a client that reads nothing of its answer for this time, in whole seconds, is disconnected
      * @param fastLane false to let the resources answer every request
      */
     record HttpTuning(Duration firstByte, Duration stalledClient, boolean fastLane) {

@@ -4,7 +4,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.WritableText;
-import io.rollcall.server.registry.health.spec.CheckSpec;
+import io.rollcall.server.platform.config.checks.CheckSpec;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;

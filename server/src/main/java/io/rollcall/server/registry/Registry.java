@@ -2,6 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.LeaseReport;

@@ -1,6 +1,5 @@
 package io.rollcall.raft.transport.link;
 
-import io.rollcall.client.tls.CipherOrder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -65,7 +64,7 @@ public final class TlsWire implements Wire {
             throw new IOException("a connection that is not from a member");
         }
         SSLSocket socket = (SSLSocket) sockets().createSocket(accepted, new ByteArrayInputStream(hello.bytes()), true);
-        SSLParameters parameters = CipherOrder.prefer(parameters(socket, PROTOCOL));
+        SSLParameters parameters = parameters(socket, PROTOCOL);
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);
         socket.startHandshake();

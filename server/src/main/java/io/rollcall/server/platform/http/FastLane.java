@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http;
 
+import io.rollcall.server.platform.http.codec.StrictCodec;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
 import io.rollcall.server.platform.http.reply.InFlight;
 import io.rollcall.server.platform.http.reply.Reply;
@@ -7,7 +8,6 @@ import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
-import io.rollcall.server.platform.http.wire.StrictCodec;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -41,7 +41,7 @@ final class FastLane extends BaseFilter {
     private static final int MOST_BODY_BYTES = 16_384;
 
     /** Maximum size of an answer in bytes: Grizzly drops a client that leaves more of an answer unread. */
-    private static final int MOST_ANSWER_BYTES = 4 * HttpServer.SEND_BUFFER;
+    private static final int MOST_ANSWER_BYTES = 4 * ReplySender.SEND_BUFFER;
 
     private static final byte[] NO_BODY = new byte[0];
 
@@ -100,7 +100,8 @@ final class FastLane extends BaseFilter {
         if (reply instanceof Reply.Whole whole) {
             return send(context, request, route, whole, begin);
         }
-        CompletableFuture<Reply.Whole> change = reply instanceof Reply.Later late ? later.start(route, late) : null;
+        CompletableFuture<Reply.Whole> change =
+                reply instanceof Reply.Later late ? later.start(route.fastAnswers(), late) : null;
         if (change == null) {
             RouteTable.keep(request, route);
             return context.getInvokeAction();

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.codec.StrictCodec;
 import io.rollcall.server.platform.http.connections.Connections;
 import io.rollcall.server.platform.http.guard.AccessFilter;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -28,7 +29,6 @@ import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteReader;
 import io.rollcall.server.platform.http.route.RouteTable;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
-import io.rollcall.server.platform.http.wire.StrictCodec;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -59,9 +59,6 @@ public final class HttpServer implements AutoCloseable {
 
     /** Exceeds the 30 s between two renewals, so that clients can keep their connection. */
     private static final int IDLE_SECONDS = 75;
-
-    /** Send buffer in bytes. The default costs megabytes for each client that does not read. */
-    public static final int SEND_BUFFER = 65_536;
 
     /** Maximum time for the last answers to reach the kernel after the last request has ended. */
     private static final long FLUSH_MILLIS = 250;
@@ -97,7 +94,7 @@ public final class HttpServer implements AutoCloseable {
         access = shared.access();
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
-        ReplySender sender = new ReplySender(workers, inFlight);
+        ReplySender sender = new ReplySender(workers, inFlight, shared.tuning().stalledClient());
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
@@ -111,8 +108,8 @@ public final class HttpServer implements AutoCloseable {
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         StrictCodec.install(
                 listener,
-                bodyMillis,
-                BodyLimit.BATCH.bytes(config),
+                new StrictCodec.Limits(
+                        shared.tuning().firstByte(), config.get(Keys.LIMIT_BODY_TIME), BodyLimit.BATCH.bytes(config)),
                 plainPaths(routes, contextPath),
                 this::provesLogin,
                 times,
@@ -200,7 +197,7 @@ public final class HttpServer implements AutoCloseable {
         TCPNIOTransport transport = listener.getTransport();
         transport.setReadTimeout(5, TimeUnit.SECONDS);
         transport.setWriteTimeout(10, TimeUnit.SECONDS);
-        transport.setWriteBufferSize(SEND_BUFFER);
+        transport.setWriteBufferSize(ReplySender.SEND_BUFFER);
     }
 
     public void start() throws IOException {

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.codec.StrictCodec;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
@@ -16,7 +17,7 @@ import io.rollcall.server.platform.http.reply.StalledClientCheck;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
-import io.rollcall.server.platform.http.wire.StrictCodec;
+import io.rollcall.server.platform.http.wire.RequestDeadline;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.measurement.LimitHits;
@@ -203,7 +204,7 @@ final class RequestDispatcher extends HttpHandler {
 
     /** Makes a change for a suspended request. Returns false if too many requests wait for their answer. */
     private boolean answerLater(Route route, Request request, Response response, Reply.Later late) {
-        CompletableFuture<Reply.Whole> change = later.start(route, late);
+        CompletableFuture<Reply.Whole> change = later.start(route.fastAnswers(), late);
         if (change == null) {
             return false;
         }
@@ -223,7 +224,7 @@ final class RequestDispatcher extends HttpHandler {
             task.run();
             return;
         }
-        StalledClientCheck.begin((NIOConnection) request.getRequest().getConnection(), response, inFlight);
+        StalledClientCheck.begin((NIOConnection) request.getRequest().getConnection(), response, sender);
         out.notifyCanWrite(new WriteHandler() {
             @Override
             public void onWritePossible() {
@@ -265,7 +266,7 @@ final class RequestDispatcher extends HttpHandler {
     /** Refuses a request, and discards its body for a time: some clients read only after they have sent all. */
     void refuse(Request request, Response response, Reply refusal) {
         response.setHeader("Connection", "close");
-        StrictCodec.endWithin(request.getRequest().getConnection(), bodyMillis);
+        RequestDeadline.endWithin(request.getRequest().getConnection(), bodyMillis);
         sender.send(request, response, refusal);
     }
 }

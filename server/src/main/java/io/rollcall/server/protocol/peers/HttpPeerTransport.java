@@ -6,6 +6,8 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.http.outgoing.PackedBody;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

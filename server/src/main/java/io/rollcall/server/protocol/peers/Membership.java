@@ -19,6 +19,7 @@ import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.measurement.TimeHistogram;

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

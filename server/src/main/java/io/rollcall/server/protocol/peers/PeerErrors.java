@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

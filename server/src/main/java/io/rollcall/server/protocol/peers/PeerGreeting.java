@@ -1,13 +1,15 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 
@@ -16,8 +18,7 @@ import javax.net.ssl.SSLContext;
  * one but its name.
  */
 public final class PeerGreeting implements AutoCloseable {
-    private final ThreadLoop loop = new ThreadLoop("greetings");
-    private final ExecutorService io = PeerHttpClient.threads("greetings-io", 1);
+    private final Environment environment = new SystemEnvironment();
     private final PeerHttpClient http;
     private final ClusterSecret secret;
     private final NodeId self;
@@ -25,9 +26,10 @@ public final class PeerGreeting implements AutoCloseable {
 
     /** @param random cryptographically secure */
     public PeerGreeting(Optional<SSLContext> tls, ClusterSecret secret, String name, RandomGenerator random) {
+        Executor io = environment.threads("greetings-io", 1);
         HttpClient.Builder settings = PeerHttpClient.settings(io);
         tls.ifPresent(settings::sslContext);
-        this.http = new PeerHttpClient(settings.build(), io, loop);
+        this.http = new PeerHttpClient(settings.build(), io, environment.loop("greetings"));
         this.secret = secret;
         this.self = new NodeId(name, 1);
         this.random = random;
@@ -54,7 +56,6 @@ public final class PeerGreeting implements AutoCloseable {
 
     @Override
     public void close() {
-        loop.close();
-        io.shutdown();
+        environment.close();
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.outgoing.PackedBody;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.AnyMethod;

@@ -1,8 +1,8 @@
 package io.rollcall.server.registry.health;
 
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
-import io.rollcall.server.registry.health.spec.CheckSpec;
-import io.rollcall.server.registry.health.spec.HttpCheckRequest;
 import java.net.InetAddress;
 import java.time.Duration;
 

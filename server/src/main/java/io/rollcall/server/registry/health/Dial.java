@@ -2,9 +2,9 @@ package io.rollcall.server.registry.health;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.platform.config.checks.ExpectedCodes;
 import io.rollcall.server.platform.network.IpLiteral;
-import io.rollcall.server.registry.health.spec.CheckSpec;
-import io.rollcall.server.registry.health.spec.ExpectedCodes;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.rollcall.server.registry.health;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.platform.config.checks.CheckTiming;
 import io.rollcall.server.registry.health.CheckState.Standing;
-import io.rollcall.server.registry.health.spec.CheckTiming;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

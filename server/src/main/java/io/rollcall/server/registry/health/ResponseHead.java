@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.health;
 
-import io.rollcall.server.registry.health.spec.HttpCheckRequest;
+import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

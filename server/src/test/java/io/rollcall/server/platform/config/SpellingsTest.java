@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.node.Features;
-import io.rollcall.server.registry.health.spec.CheckRules;
+import io.rollcall.server.platform.config.checks.CheckRules;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

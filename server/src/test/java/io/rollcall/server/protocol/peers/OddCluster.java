@@ -27,6 +27,7 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;

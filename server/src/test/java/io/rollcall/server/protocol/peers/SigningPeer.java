@@ -6,6 +6,7 @@ import com.github.tomakehurst.wiremock.http.Request;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.platform.http.outgoing.PackedBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -3,10 +3,10 @@ package io.rollcall.server.registry.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.platform.config.checks.ExpectedCodes;
+import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
-import io.rollcall.server.registry.health.spec.CheckSpec;
-import io.rollcall.server.registry.health.spec.ExpectedCodes;
-import io.rollcall.server.registry.health.spec.HttpCheckRequest;
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.rollcall.server.registry.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.registry.health.spec.ExpectedCodes;
-import io.rollcall.server.registry.health.spec.HttpCheckRequest;
+import io.rollcall.server.platform.config.checks.ExpectedCodes;
+import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;

@@ -1,11 +1,13 @@
 package io.rollcall.server.platform.http.connections;
 
-import io.rollcall.client.tls.CipherOrder;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.server.platform.http.connections.ConnectionMemory.Use;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -56,8 +58,13 @@ final class TlsFilter extends SSLBaseFilter {
         this.failures = new HandshakeFailures(() -> identity.chain().get(0));
     }
 
-    /** Grizzly's own setting for ciphers has no effect. */
+    /** Removes weak ciphers. Grizzly's own setting for ciphers has no effect. */
     private static final class Engines extends SSLEngineConfigurator {
+        /** The suites of TLS 1.3, and those of TLS 1.2 with forward secrecy and AEAD (RFC 9325, 4.2). */
+        private static final Predicate<String> STRONG = Pattern.compile(
+                        "TLS_(ECDHE_.*_WITH_)?(AES_[0-9]+_GCM|CHACHA20_POLY1305)_.*")
+                .asMatchPredicate();
+
         Engines(SSLContext context) {
             super(context, false, false, false);
         }
@@ -65,7 +72,9 @@ final class TlsFilter extends SSLBaseFilter {
         @Override
         public SSLEngine configure(SSLEngine engine) {
             SSLEngine configured = super.configure(engine);
-            configured.setSSLParameters(CipherOrder.prefer(configured.getSSLParameters()));
+            configured.setEnabledCipherSuites(Stream.of(configured.getEnabledCipherSuites())
+                    .filter(STRONG)
+                    .toArray(String[]::new));
             return configured;
         }
     }

@@ -1,7 +1,6 @@
 package io.rollcall.server.platform.http.reply;
 
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.measurement.LimitHits;
 import java.lang.reflect.InvocationHandler;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import org.glassfish.jersey.server.model.Invocable;
 import org.glassfish.jersey.server.spi.internal.ResourceMethodInvocationHandlerProvider;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +44,13 @@ public final class AsyncResponses implements ResourceMethodInvocationHandlerProv
      * Makes the change of a fast path's reply; null, with nothing changed, if too many answers are incomplete. The caller
      * must call {@link #ended} after the answer.
      */
-    public @Nullable CompletableFuture<Reply.Whole> start(Route route, Reply.Later reply) {
+    public @Nullable CompletableFuture<Reply.Whole> start(LongAdder fastAnswers, Reply.Later reply) {
         if (!room.tryAcquire()) {
             return null;
         }
         try {
             CompletableFuture<Reply.Whole> started = reply.start().get();
-            route.fastAnswers().increment();
+            fastAnswers.increment();
             return started.exceptionally(fault -> {
                 log.error("a request failed on a fault of this server; please report it", fault);
                 return Problem.internal().reply();

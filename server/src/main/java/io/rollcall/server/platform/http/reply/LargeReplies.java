@@ -56,7 +56,7 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
                     return;
                 }
                 if (body.hasRemaining()) {
-                    StalledClientCheck.begin(connection, response, sender.inFlight());
+                    StalledClientCheck.begin(connection, response, sender);
                     out.notifyCanWrite(this);
                 } else {
                     claim.release();

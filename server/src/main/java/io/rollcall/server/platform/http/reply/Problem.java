@@ -2,7 +2,6 @@ package io.rollcall.server.platform.http.reply;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.platform.http.wire.StrictCodec;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -15,6 +14,9 @@ import java.util.Map;
  * @param keepsConnection whether the connection stays open after a 503, which otherwise closes it
  */
 public record Problem(int status, String title, String detail, int retrySeconds, boolean keepsConnection) {
+    /** The value of the header Connection with which a 503 keeps its connection. */
+    public static final String KEEP_ALIVE = "keep-alive";
+
     /** Maximum length in characters. A detail can quote long texts from the request. */
     private static final int LONGEST_DETAIL = 300;
 
@@ -93,7 +95,7 @@ public record Problem(int status, String title, String detail, int retrySeconds,
             headers.put("Retry-After", String.valueOf(retrySeconds));
         }
         if (keepsConnection) {
-            headers.put("Connection", StrictCodec.KEEP_ALIVE);
+            headers.put("Connection", KEEP_ALIVE);
         }
         return headers;
     }

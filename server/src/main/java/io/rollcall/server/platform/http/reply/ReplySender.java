@@ -1,11 +1,11 @@
 package io.rollcall.server.platform.http.reply;
 
-import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
-import io.rollcall.server.platform.http.wire.StrictCodec;
+import io.rollcall.server.platform.http.wire.RequestDeadline;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
+import java.time.Duration;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -26,12 +26,19 @@ import org.glassfish.grizzly.nio.NIOConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
-public record ReplySender(Workers workers, InFlight inFlight) {
+/**
+ * Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes.
+ *
+ * @param stalledClient a client that reads nothing for this time is disconnected
+ */
+public record ReplySender(Workers workers, InFlight inFlight, Duration stalledClient) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
     public static final int USUAL_BYTES = 262_144;
+
+    /** Send buffer in bytes. The default costs megabytes for each client that does not read. */
+    public static final int SEND_BUFFER = 65_536;
 
     /** Send buffer in bytes for large replies, which need a third more processor time with the usual one. */
     private static final int LARGE_SEND_BUFFER = 524_288;
@@ -70,11 +77,11 @@ public record ReplySender(Workers workers, InFlight inFlight) {
         if (whole.status() != HttpStatus.NO_CONTENT_204) {
             response.setContentLength(whole.length());
         }
-        if (whole.length() > HttpServer.SEND_BUFFER && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
+        if (whole.length() > SEND_BUFFER && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
             connection.setWriteBufferSize(LARGE_SEND_BUFFER);
         }
         boolean hasBody = whole.length() > 0 && request.getMethod() != Method.HEAD;
-        if (hasBody && request.isSecure() && whole.length() > HttpServer.SEND_BUFFER) {
+        if (hasBody && request.isSecure() && whole.length() > SEND_BUFFER) {
             new LargeReplies(this, request, response).encrypt(whole);
             return;
         }
@@ -109,7 +116,7 @@ public record ReplySender(Workers workers, InFlight inFlight) {
     public static void refuseFromFilter(
             FilterChainContext context, HttpRequestPacket request, Reply.Whole refusal, long bodyMillis) {
         request.getResponse().setHeader(Header.Connection, "close");
-        StrictCodec.endWithin(context.getConnection(), bodyMillis);
+        RequestDeadline.endWithin(context.getConnection(), bodyMillis);
         sendFromFilter(context, request, refusal);
     }
 
@@ -118,7 +125,7 @@ public record ReplySender(Workers workers, InFlight inFlight) {
         connection.setMaxAsyncWriteQueueSize(USUAL_BYTES);
         NIOOutputStream out = response.getNIOOutputStream();
         if (!out.canWrite()) {
-            StalledClientCheck.begin(connection, response, inFlight);
+            StalledClientCheck.begin(connection, response, this);
         }
         if (response.isSuspended()) {
             out.notifyCanWrite(new WriteHandler() {

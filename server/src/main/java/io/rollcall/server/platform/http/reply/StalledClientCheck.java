@@ -7,24 +7,26 @@ import org.glassfish.grizzly.nio.NIOConnection;
 
 /** Closes the connection of a client that has read nothing since the last check. All checks run on one thread. */
 public final class StalledClientCheck implements TimeoutHandler {
-    /** Below about 25 KB/s, the operating system sends to a client in steps that are further apart than this. */
-    private static final long INTERVAL_SECONDS = 15;
 
     private final NIOConnection connection;
+    private final long intervalSeconds;
     private int left = Integer.MAX_VALUE;
 
-    StalledClientCheck(NIOConnection connection) {
+    StalledClientCheck(NIOConnection connection, long intervalSeconds) {
+        this.intervalSeconds = intervalSeconds;
         this.connection = connection;
     }
 
-    public static void begin(NIOConnection connection, Response response, InFlight inFlight) {
-        ResponseTimeout.start(connection, response, INTERVAL_SECONDS, new StalledClientCheck(connection), inFlight);
+    public static void begin(NIOConnection connection, Response response, ReplySender sender) {
+        long seconds = sender.stalledClient().toSeconds();
+        ResponseTimeout.start(
+                connection, response, seconds, new StalledClientCheck(connection, seconds), sender.inFlight());
     }
 
     @Override
     public boolean onTimeout(Response late) {
         if (hasProgress()) {
-            late.getSuspendContext().setTimeout(INTERVAL_SECONDS, TimeUnit.SECONDS);
+            late.getSuspendContext().setTimeout(intervalSeconds, TimeUnit.SECONDS);
         } else {
             connection.terminateSilently();
             ReplySender.finish(late);

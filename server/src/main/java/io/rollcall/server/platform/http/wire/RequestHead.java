@@ -43,7 +43,7 @@ public final class RequestHead {
      *
      * @param hadLength whether the parser saw a {@code Content-Length}, which it may have removed
      */
-    static @Nullable String wrong(MimeHeaders headers, boolean isHttp11, boolean hadLength) {
+    public static @Nullable String wrong(MimeHeaders headers, boolean isHttp11, boolean hadLength) {
         int hosts = 0;
         int lengths = 0;
         int encodings = 0;
@@ -79,7 +79,7 @@ public final class RequestHead {
      * Sets an empty {@code Host} (RFC 9112, 3.2) to {@code localhost}, joins several {@code Accept} lines, and reduces a
      * {@code Connection} that lists {@code close} to that word: Grizzly looks only at the whole first line.
      */
-    static void correct(MimeHeaders headers) {
+    public static void correct(MimeHeaders headers) {
         int accepts = 0;
         boolean closes = false;
         for (int i = 0; i < headers.size(); i++) {
@@ -111,7 +111,7 @@ public final class RequestHead {
     }
 
     /** Whether a Host header is valid, such as {@code name:8761} or {@code [::1]:8761}. The port is optional. */
-    static boolean isHost(String host) {
+    public static boolean isHost(String host) {
         int end = host.startsWith("[") ? host.indexOf(']') + 1 : endOfName(host);
         if (end <= 0 || (host.charAt(0) == '[' && !isAddress(host.substring(1, end - 1)))) {
             return false;

@@ -1,4 +1,4 @@
-/** Strict parsing of HTTP/1.1. */
+/** The head of an HTTP/1.1 request: its bytes, its rules and its deadline. */
 @NullMarked
 package io.rollcall.server.platform.http.wire;
 

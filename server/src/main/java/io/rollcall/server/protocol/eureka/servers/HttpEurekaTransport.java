@@ -9,7 +9,7 @@ import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.CredentialsFile;
-import io.rollcall.server.protocol.peers.PeerHttpClient;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -9,7 +9,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaTransport.RegistryCopy;
-import io.rollcall.server.protocol.peers.PeerHttpClient;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

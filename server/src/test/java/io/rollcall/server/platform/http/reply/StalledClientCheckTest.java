@@ -12,7 +12,7 @@ class StalledClientCheckTest {
         TCPNIOConnection reader =
                 new TCPNIOConnection(TCPNIOTransportBuilder.newInstance().build(), null);
         reader.getAsyncWriteQueue().reserveSpace(4_000_000);
-        StalledClientCheck check = new StalledClientCheck(reader);
+        StalledClientCheck check = new StalledClientCheck(reader, 15);
         for (int i = 0; i < 5; i++) {
             assertThat(check.hasProgress()).isTrue();
             reader.getAsyncWriteQueue().releaseSpace(1);

@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.peers;
+package io.rollcall.server.platform.http.outgoing;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

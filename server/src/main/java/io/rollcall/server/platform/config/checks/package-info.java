@@ -1,5 +1,5 @@
 /** What a registration asks of its health check. */
 @NullMarked
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 import org.jspecify.annotations.NullMarked;

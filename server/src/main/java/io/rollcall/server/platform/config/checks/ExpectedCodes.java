@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 import java.util.ArrayList;
 import java.util.List;

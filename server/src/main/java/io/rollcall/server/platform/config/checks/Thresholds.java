@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 public record Thresholds(int healthyAfter, int unhealthyAfter) {
     static final Thresholds DEFAULT = new Thresholds(2, 3);

@@ -1,4 +1,4 @@
-package io.rollcall.server.protocol.peers;
+package io.rollcall.server.platform.http.outgoing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.http.wire;
+package io.rollcall.server.platform.http.codec;
 
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
@@ -8,7 +8,9 @@ import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.platform.http.wire.RequestDeadline;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,13 +30,9 @@ import org.glassfish.grizzly.http.HttpPacketParsing;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.HttpServerFilter;
-import org.glassfish.grizzly.http.Method;
-import org.glassfish.grizzly.http.Protocol;
 import org.glassfish.grizzly.http.TransferEncoding;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.util.Header;
-import org.glassfish.grizzly.http.util.HttpStatus;
-import org.glassfish.grizzly.http.util.MimeHeaders;
 import org.glassfish.grizzly.memory.Buffers;
 import org.glassfish.grizzly.memory.MemoryManager;
 import org.glassfish.grizzly.utils.IdleTimeoutFilter;
@@ -45,32 +43,13 @@ import org.jspecify.annotations.Nullable;
  * request. A refused request gets a problem document, and its connection is closed.
  */
 public final class StrictCodec extends HttpServerFilter {
-    /** The time in nanoseconds at which a connection is closed if its current request is still incomplete. */
-    private static final Attribute<Long> DEADLINE =
-            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.deadline");
-
-    /** Set while the head of a request is incomplete. */
-    private static final Attribute<Boolean> HEAD_BEGUN =
-            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.head");
-
     /** Set once an answer says that it closes the connection. The connection stays open until the answer is read. */
     private static final Attribute<Boolean> LAST_ANSWER =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.last-answer");
 
-    public static final String KEEP_ALIVE = "keep-alive";
-
     /** Set while the head of a 503 is encoded that keeps its connection. */
     private static final Attribute<Boolean> STAYS_OPEN =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.stays-open");
-
-    /**
-     * Time until a new connection sends its first byte of HTTP, after its TLS handshake. Load balancers and browsers open
-     * connections a little before they need them.
-     */
-    private static final long FIRST_BYTE_MILLIS = 10_000;
-
-    /** By how much the clock that closes idle connections may be ahead. */
-    private static final long IDLE_CLOCK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** Received bytes that the fixed cost of a connection covers, so that renewals take no lock of the budget. */
     private static final int USUAL_HEAD_BYTES = 1_536;
@@ -81,13 +60,10 @@ public final class StrictCodec extends HttpServerFilter {
     /** The first byte of a TLS handshake. */
     private static final byte HANDSHAKE = 22;
 
-    private static final String NO_TLS = "this port speaks plain HTTP: use http in place of https";
-
-    private static final String WRONG_NAME = "rollcall.wrong";
-
     /** Attribute of requests that were passed on before all of their body had arrived. */
     private static final String IN_PIECES = "rollcall.pieces";
 
+    private final long firstByteMillis;
     private final long headMillis;
     private final long idleMillis;
     private final Consumer<HttpRequestPacket> paths;
@@ -95,11 +71,19 @@ public final class StrictCodec extends HttpServerFilter {
     private final RequestTimes times;
     private final @Nullable RequestLog requests;
 
+    /**
+     * The limits of a connection.
+     *
+     * @param firstByte time until it sends its first byte of HTTP
+     * @param head time from the first to the last byte of a head
+     * @param refusedBodyBytes bytes of a refused body that are still read
+     */
+    public record Limits(Duration firstByte, Duration head, long refusedBodyBytes) {}
+
     @SuppressWarnings("deprecation") // only this constructor sets the maximum number of headers
     private StrictCodec(
             NetworkListener listener,
-            long headMillis,
-            long mostRemainder,
+            Limits limits,
             Consumer<HttpRequestPacket> paths,
             Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
@@ -112,13 +96,14 @@ public final class StrictCodec extends HttpServerFilter {
                 null,
                 listener.getMaxRequestHeaders(),
                 listener.getMaxResponseHeaders());
-        this.headMillis = headMillis;
+        this.firstByteMillis = limits.firstByte().toMillis();
+        this.headMillis = limits.head().toMillis();
         this.paths = paths;
         this.provesLogin = provesLogin;
         this.times = times;
         this.requests = requests;
         this.idleMillis = TimeUnit.SECONDS.toMillis(listener.getKeepAlive().getIdleTimeoutInSeconds());
-        setMaxPayloadRemainderToSkip(mostRemainder);
+        setMaxPayloadRemainderToSkip(limits.refusedBodyBytes());
         // Some clients send an empty JSON object with every request.
         setAllowPayloadForUndefinedHttpMethods(true);
         for (TransferEncoding encoding : getTransferEncodings()) {
@@ -132,24 +117,20 @@ public final class StrictCodec extends HttpServerFilter {
     /**
      * Replaces the codec of a listener.
      *
-     * @param mostRemainder bytes of a refused body that are still read
      * @param paths replaces the path of a request by the one under which its route is known
      * @param provesLogin whether the sender of an answered request is known
      * @param requests null to log no requests
      */
     public static void install(
             NetworkListener listener,
-            long headMillis,
-            long mostRemainder,
+            Limits limits,
             Consumer<HttpRequestPacket> paths,
             Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
             @Nullable RequestLog requests) {
         listener.registerAddOn((networkListener, chain) -> {
             int codec = chain.indexOfType(HttpServerFilter.class);
-            chain.set(
-                    codec,
-                    new StrictCodec(networkListener, headMillis, mostRemainder, paths, provesLogin, times, requests));
+            chain.set(codec, new StrictCodec(networkListener, limits, paths, provesLogin, times, requests));
             // The idle filter must be in front of the codec, so that it sees the bytes of an incomplete head.
             int idle = chain.indexOfType(IdleTimeoutFilter.class);
             var idleFilter = chain.get(idle);
@@ -158,23 +139,15 @@ public final class StrictCodec extends HttpServerFilter {
         });
     }
 
-    /** Sets a deadline for a connection. Data that arrives does not extend it. */
-    public static void endWithin(Connection<?> connection, long millis) {
-        DEADLINE.set(connection, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
-        IdleTimeoutFilter.setCustomTimeout(connection, millis, TimeUnit.MILLISECONDS);
-    }
-
     @Override
     public NextAction handleAccept(FilterChainContext context) throws IOException {
-        endWithin(context.getConnection(), FIRST_BYTE_MILLIS);
+        RequestDeadline.endWithin(context.getConnection(), firstByteMillis);
         return super.handleAccept(context);
     }
 
     @Override
     public NextAction handleClose(FilterChainContext context) throws IOException {
-        Connection<?> connection = context.getConnection();
-        Long deadline = DEADLINE.get(connection);
-        if (deadline != null && HEAD_BEGUN.isSet(connection) && deadline - System.nanoTime() < IDLE_CLOCK_NANOS) {
+        if (RequestDeadline.isHeadLate(context.getConnection())) {
             times.refusals.count(Keys.LIMIT_BODY_TIME);
         }
         return super.handleClose(context);
@@ -183,14 +156,9 @@ public final class StrictCodec extends HttpServerFilter {
     @Override
     public NextAction handleRead(FilterChainContext context) throws IOException {
         Connection<?> connection = context.getConnection();
-        Long deadline = DEADLINE.get(connection);
-        if (deadline != null) {
-            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-            if (left <= 0) {
-                connection.closeSilently();
-                return context.getStopAction();
-            }
-            IdleTimeoutFilter.setCustomTimeout(connection, left, TimeUnit.MILLISECONDS);
+        if (!RequestDeadline.keepAfterRead(connection)) {
+            connection.closeSilently();
+            return context.getStopAction();
         }
         NextAction next = super.handleRead(context);
         if (context.getMessage() instanceof HttpContent content) {
@@ -224,17 +192,13 @@ public final class StrictCodec extends HttpServerFilter {
         boolean begun = skipEmptyLines(state, input);
         if (begun && isFirstByte && input.get(state.start) == HANDSHAKE) {
             // Without an answer, the client would report a time-out, as if a firewall were between.
-            throw new IllegalStateException(NO_TLS);
+            throw new IllegalStateException(RequestRefusals.NO_TLS);
         }
         boolean whole = super.decodeHttpPacket(context, packet, input);
-        Long deadline = DEADLINE.get(connection);
-        if (!whole && begun && !HEAD_BEGUN.isSet(connection)) {
-            HEAD_BEGUN.set(connection, true);
-            endWithin(connection, headMillis);
-        } else if (whole && deadline != null) {
-            HEAD_BEGUN.remove(connection);
-            DEADLINE.remove(connection);
-            IdleTimeoutFilter.setCustomTimeout(connection, idleMillis, TimeUnit.MILLISECONDS);
+        if (whole) {
+            RequestDeadline.headComplete(connection, idleMillis);
+        } else if (begun) {
+            RequestDeadline.headIncomplete(connection, headMillis);
         }
         return whole;
     }
@@ -273,7 +237,7 @@ public final class StrictCodec extends HttpServerFilter {
                 && response.getStatus() == 503
                 && !response.isCommitted()
                 && response.getProcessingState().isStayAlive()
-                && KEEP_ALIVE.equals(response.getHeader(Header.Connection))) {
+                && Problem.KEEP_ALIVE.equals(response.getHeader(Header.Connection))) {
             STAYS_OPEN.set(context.getConnection(), true);
         }
         return super.encodeHttpPacket(context, packet);
@@ -286,7 +250,7 @@ public final class StrictCodec extends HttpServerFilter {
                 && response.getStatus() == 503
                 && STAYS_OPEN.remove(context.getConnection()) != null) {
             response.getProcessingState().setKeepAlive(true);
-            response.getHeaders().setValue(Header.Connection).setString(KEEP_ALIVE);
+            response.getHeaders().setValue(Header.Connection).setString(Problem.KEEP_ALIVE);
         }
     }
 
@@ -323,71 +287,13 @@ public final class StrictCodec extends HttpServerFilter {
         if (requests != null) {
             requests.begin(request);
         }
-        Protocol protocol = protocol(request);
-        if (protocol == null) {
-            return refused(
-                    request,
-                    HttpStatus.HTTP_VERSION_NOT_SUPPORTED_505,
-                    "of HTTP, versions 1.0 and 1.1 are spoken here");
-        }
-        MimeHeaders headers = request.getHeaders();
-        // Grizzly removes a Content-Length that Transfer-Encoding follows, but it has counted the header.
-        boolean hadLength = ((HttpPacketParsing) request).getHeaderParsingState().contentLengthHeadersCount > 0;
-        String wrong = RequestHead.wrong(headers, protocol == Protocol.HTTP_1_1, hadLength);
-        if (wrong != null) {
-            return refused(request, HttpStatus.BAD_REQUEST_400, wrong);
-        }
-        if (request.getMethod() == Method.CONNECT) {
-            return refused(request, HttpStatus.NOT_IMPLEMENTED_501, "this server is no proxy");
-        }
-        if (!request.isChunked() && headers.contains(Header.TransferEncoding)) {
-            // In a head that arrives in pieces, Grizzly recognizes "chunked" only in lower case.
-            request.setChunked(true);
-        }
-        if (request.getMethod().getPayloadExpectation() == Method.PayloadExpectation.NOT_ALLOWED
-                && (request.isChunked() || request.getContentLength() > 0)) {
-            // Grizzly would read the body as the next request.
-            return refused(request, HttpStatus.BAD_REQUEST_400, "a request with this method has no body");
-        }
-        RequestHead.correct(headers);
-        if (!headers.contains(Header.Host)) {
-            if (protocol == Protocol.HTTP_1_1) {
-                return refused(request, HttpStatus.BAD_REQUEST_400, "HTTP/1.1 needs a Host header");
-            }
-            // Without a Host header, Grizzly looks up its own address in the DNS, on the thread that reads requests.
-            headers.setValue(Header.Host).setString("localhost");
-        }
-        if (super.onHttpHeaderParsed(header, buffer, context)) {
+        if (RequestRefusals.refusesHead(request)
+                || super.onHttpHeaderParsed(header, buffer, context)
+                || RequestRefusals.refusesHost(request)) {
             return true;
-        }
-        // If the request line contains a host, Grizzly has put it into this header.
-        String host = headers.getHeader(Header.Host);
-        if (host == null || !RequestHead.isHost(host)) {
-            return refused(request, HttpStatus.BAD_REQUEST_400, "Host names no host");
         }
         paths.accept(request);
         return false;
-    }
-
-    private static @Nullable Protocol protocol(HttpRequestPacket request) {
-        try {
-            Protocol protocol = request.getProtocol();
-            if (protocol == Protocol.HTTP_1_1 || protocol == Protocol.HTTP_1_0) {
-                return protocol;
-            }
-        } catch (IllegalStateException unknown) {
-            // The caller refuses the request.
-        }
-        return null;
-    }
-
-    private static boolean refused(HttpRequestPacket request, HttpStatus status, String wrong) {
-        request.getProcessingState().setError(true);
-        // With an unknown version, or before the version is parsed, Grizzly would send an answer without headers.
-        request.setProtocol(Protocol.HTTP_1_1);
-        request.setAttribute(WRONG_NAME, wrong);
-        status.setValues(request.getResponse());
-        return true;
     }
 
     @Override
@@ -396,39 +302,25 @@ public final class StrictCodec extends HttpServerFilter {
         if (hasEnded(context.getConnection())) {
             return;
         }
-        HttpRequestPacket request = (HttpRequestPacket) header;
-        String words = String.valueOf(broken.getMessage());
-        if (broken instanceof MimeHeaders.MaxHeaderCountExceededException || words.contains("header is too large")) {
-            refused(request, HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "the headers are too many or too long");
-        } else if (words.contains("line is too large")) {
-            refused(request, HttpStatus.REQUEST_URI_TOO_LONG_414, "the request line is too long");
-        } else if (words.equals(NO_TLS)) {
-            refused(request, HttpStatus.BAD_REQUEST_400, NO_TLS);
-        }
+        RequestRefusals.explainHead((HttpRequestPacket) header, broken);
         super.onHttpHeaderError(header, context, broken);
     }
 
     @Override
     protected void onHttpContentError(HttpHeader header, FilterChainContext context, Throwable broken)
             throws IOException {
-        ((HttpRequestPacket) header).setAttribute(WRONG_NAME, "the chunks of the body cannot be read");
+        RequestRefusals.explainChunks((HttpRequestPacket) header);
         super.onHttpContentError(header, context, broken);
     }
 
     @Override
     protected HttpContent customizeErrorResponse(HttpResponsePacket response) {
-        Object wrong = response.getRequest().getAttribute(WRONG_NAME);
-        HttpStatus status = response.getHttpStatus();
-        Reply.Whole reply = new Problem(
-                        status.getStatusCode(),
-                        status.getStatusCode() == 400 ? "Bad request" : status.getReasonPhrase(),
-                        wrong == null ? "the request line or a header cannot be read" : wrong.toString())
-                .reply();
+        Reply.Whole reply = RequestRefusals.problem(response);
         reply.headers().forEach(response::setHeader);
         response.setContentLength(reply.length());
         if (!isInPieces(response.getRequest())) {
             // The dispatcher has not received the request, so it does not count it.
-            times.of(RequestTimes.UNMATCHED, BodyLimit.DOCUMENT).add(status.getStatusCode(), false, 0);
+            times.of(RequestTimes.UNMATCHED, BodyLimit.DOCUMENT).add(response.getStatus(), false, 0);
         }
         if (requests != null) {
             requests.refused(response.getRequest(), reply.length());

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Excerpt;

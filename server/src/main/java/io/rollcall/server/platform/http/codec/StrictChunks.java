@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.http.wire;
+package io.rollcall.server.platform.http.codec;
 
 import io.rollcall.server.platform.http.connections.ReceivedBytes;
 import org.glassfish.grizzly.Buffer;

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.health.spec;
+package io.rollcall.server.platform.config.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
