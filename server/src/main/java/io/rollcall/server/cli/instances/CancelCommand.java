@@ -5,7 +5,7 @@ import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,7 +26,7 @@ public final class CancelCommand implements Subcommand {
     @Override
     public int run(Console console) {
         InstanceClient instance = named.connect(console);
-        InstanceFacts before = InstanceFacts.ask(instance);
+        InstanceFacts before = instance.facts();
         instance.ask("DELETE", "");
         if (json.isWanted()) {
             console.printJson(new Cancelled(instance.key().app(), instance.key().id(), before.isRenewed()));

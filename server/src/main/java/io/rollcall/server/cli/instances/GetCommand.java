@@ -5,8 +5,8 @@ import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.cli.remote.InstanceFacts;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ public final class GetCommand implements Subcommand {
             console.printJson(instance.ask("GET", ""));
             return 0;
         }
-        InstanceFacts facts = InstanceFacts.ask(instance);
+        InstanceFacts facts = instance.facts();
         PrintWriter out = console.out();
         out.println(instance.name());
         line(out, "status", PrintedText.status(facts.document().status()) + whose(facts));

@@ -5,7 +5,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
 
 /** Requests about the instance that the arguments {@code APP ID} name. */
 public record InstanceClient(NodeClient node, InstanceKey key) {
@@ -54,5 +56,18 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
     /** The name of the instance in messages. */
     public String name() {
         return PrintedText.printable(key.app() + " " + key.id());
+    }
+
+    /** Asks for the instance's document and for its row in the list of its application. Fails if it is not known. */
+    public InstanceFacts facts() {
+        InstanceDocument document = document();
+        KnownNames names = new KnownNames(node);
+        ApplicationDocument application = node
+                .as(ApplicationDocument.class, names.application(key.app()));
+        return application.instances().stream()
+                .filter(listed -> listed.id().equals(key.id()))
+                .map(listed -> new InstanceFacts(document, listed))
+                .findFirst()
+                .orElseThrow(() -> names.unknownInstance(key));
     }
 }

@@ -7,6 +7,8 @@ import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.why.InstanceStory;
+import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.server.registry.history.InstanceHistory;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -33,7 +35,7 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
             String path = "applications/" + NodeClient.path(app);
             Optional<List<ListedInstance>> listed = node.find("GET", path)
                     .map(found -> node.as(ApplicationDocument.class, found).instances());
-            HistoryDocument history = NodeFindings.history(node, path);
+            HistoryDocument history = NodeQuestions.history(node, path);
             List<String> story = new ArrayList<>();
             story.add(listed.map(Findings::count)
                     .orElseGet(() -> history == null || history.events().isEmpty()

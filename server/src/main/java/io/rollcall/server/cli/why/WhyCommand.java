@@ -67,7 +67,7 @@ public final class WhyCommand implements Subcommand {
 
     private static Report ofInstance(InstanceKey key, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        var nodes = askEach(all, node -> NodeFindings.ask(new InstanceClient(node, key), now), failures);
+        var nodes = askEach(all, node -> NodeQuestions.findings(new InstanceClient(node, key), now), failures);
         return WhyReport.of(key, nodes, failures, now);
     }
 

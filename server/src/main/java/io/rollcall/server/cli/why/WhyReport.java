@@ -2,6 +2,9 @@ package io.rollcall.server.cli.why;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.protocol.v1.why.Diagnosis;
+import io.rollcall.server.protocol.v1.why.NodeFindings;
+import io.rollcall.server.protocol.v1.why.PastEvent;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,29 +24,7 @@ record WhyReport(
     /** @param nodes at least one */
     static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
         List<PastEvent> past = PastEvent.merged(nodes.stream().map(NodeFindings::history));
-        return new WhyReport(key, diagnosis(key, nodes, past, now), nodes, past, failures);
-    }
-
-    private static Diagnosis diagnosis(InstanceKey key, List<NodeFindings> nodes, List<PastEvent> past, Instant now) {
-        List<Diagnosis> listed = nodes.stream()
-                .flatMap(node -> node.facts().stream())
-                // The node that keeps the lease knows best.
-                .sorted(Comparator.comparing(facts -> facts.vouchedBy().isPresent()))
-                .map(facts -> Diagnosis.ofListed(key, facts, past, now))
-                .toList();
-        if (listed.isEmpty()) {
-            return Diagnosis.ofGone(past, nodes.get(0).unknown(), now);
-        }
-        String lacking = nodes.stream()
-                .filter(node -> node.facts().isEmpty())
-                .map(NodeFindings::node)
-                .collect(Collectors.joining(" and "));
-        return lacking.isEmpty()
-                ? listed.get(0)
-                : new Diagnosis(
-                        "is missing at node " + lacking + ". Elsewhere, it "
-                                + listed.get(0).cause(),
-                        "See what is wrong between the nodes: rollcall cluster");
+        return new WhyReport(key, Diagnosis.of(key, nodes, past, now), nodes, past, failures);
     }
 
     @Override

@@ -1,8 +1,7 @@
-package io.rollcall.server.cli.why;
+package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
@@ -14,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Explains in sentences what one node knows of an instance now. */
-final class InstanceStory {
+public final class InstanceStory {
     private InstanceStory() {}
 
     /**
@@ -22,23 +21,23 @@ final class InstanceStory {
      *
      * @param protection what self-preservation holds
      */
-    static List<String> ofKnown(InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
+    public static List<String> ofKnown(InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
         List<String> story = new ArrayList<>();
-        String registered = "registered " + PrintedText.time(Duration.between(facts.registeredAt(), now)) + " ago";
+        String registered = "registered " + Words.time(Duration.between(facts.registeredAt(), now)) + " ago";
         if (facts.listed().isPersistent()) {
             story.add("It is a persistent entry, " + registered + ". It stays until somebody removes it.");
             facts.check().ifPresent(says -> story.add("The registry's health check says: " + says + "."));
         } else if (facts.listed().held()) {
             story.add(
-                    "It has not renewed for " + PrintedText.time(facts.listed().sinceRenewal())
+                    "It has not renewed for " + Words.time(facts.listed().sinceRenewal())
                             + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
-                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago.");
+                    + Words.time(facts.listed().sinceRenewal()) + " ago.");
         } else {
             story.add("It was " + registered + " and renewed "
-                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago. Without another renewal, it expires in "
-                    + PrintedText.time(facts.listed().leaseLeft()) + ".");
+                    + Words.time(facts.listed().sinceRenewal()) + " ago. Without another renewal, it expires in "
+                    + Words.time(facts.listed().leaseLeft()) + ".");
         }
         if (facts.listed().onlyThroughEureka()) {
             story.add("It renews at a Eureka server, which passes the renewals on.");
@@ -56,7 +55,7 @@ final class InstanceStory {
     }
 
     /** Explains why a node may lack an instance that others list. */
-    static List<String> ofMissing(ClusterDocument cluster) {
+    public static List<String> ofMissing(ClusterDocument cluster) {
         List<String> story = new ArrayList<>();
         story.add("It is not listed.");
         for (ClusterDocument.Node node : cluster.nodes()) {
@@ -74,13 +73,13 @@ final class InstanceStory {
     }
 
     /** Returns a sentence if the node remembers nothing. */
-    static List<String> ofMemory(@Nullable HistoryDocument history, Instant now) {
+    public static List<String> ofMemory(@Nullable HistoryDocument history, Instant now) {
         if (history == null) {
             return List.of("This node does not say what happened: its release is too old, or it stopped just now.");
         }
         return history.events().isEmpty()
                 ? List.of("This node remembers nothing of it. It started "
-                        + PrintedText.time(Duration.between(Instant.parse(history.since()), now))
+                        + Words.time(Duration.between(Instant.parse(history.since()), now))
                         + " ago.")
                 : List.of();
     }

@@ -1,12 +1,14 @@
-package io.rollcall.server.cli.why;
+package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.remote.InstanceFacts;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Why callers see an instance as they do.
@@ -14,29 +16,58 @@ import java.util.Optional;
  * @param cause the end of a sentence about the instance
  * @param next what to do about it; empty if nothing is wrong
  */
-record Diagnosis(String cause, String next) {
+public record Diagnosis(String cause, String next) {
     private static final String PROCESS_STOPPED =
             "See whether its process runs and reaches the registry. It is listed again when it registers.";
 
+    /**
+     * Explains an instance from what at least one node knows.
+     *
+     * @param key with the namespace, which the recommended commands name
+     */
+    public static Diagnosis of(InstanceKey key, List<NodeFindings> nodes, List<PastEvent> past, Instant now) {
+        List<Diagnosis> listed = nodes.stream()
+                .flatMap(node -> node.facts().stream())
+                // The node that keeps the lease knows best.
+                .sorted(Comparator.comparing(facts -> facts.vouchedBy().isPresent()))
+                .map(facts -> ofListed(key, facts, past, now))
+                .toList();
+        if (listed.isEmpty()) {
+            return ofGone(past, nodes.get(0).unknown(), now);
+        }
+        String lacking = nodes.stream()
+                .filter(node -> node.facts().isEmpty())
+                .map(NodeFindings::node)
+                .collect(Collectors.joining(" and "));
+        return lacking.isEmpty()
+                ? listed.get(0)
+                : new Diagnosis(
+                        "is missing at node " + lacking + ". Elsewhere, it "
+                                + listed.get(0).cause(),
+                        "See what is wrong between the nodes: rollcall cluster");
+    }
+
     /** Explains the status of an instance that a node lists. {@code past} names the author of a set status. */
-    static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
-        String command = " " + PrintedText.argument(key.app()) + " " + PrintedText.argument(key.id());
+    private static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
+        Namespace namespace = Namespace.of(key);
+        String command = (namespace.isPublic() ? " " : " --namespace " + namespace + " ")
+                + Words.argument(Namespace.shown(key.app())) + " " + Words.argument(key.id());
         if (facts.listed().held()) {
             return new Diagnosis(
                     "is still listed, although it has not renewed for "
-                            + PrintedText.time(facts.listed().sinceRenewal()),
+                            + Words.time(facts.listed().sinceRenewal()),
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
-        String own = PrintedText.words(facts.document().stated());
+        String own = Words.words(facts.document().stated());
         String seen = facts.document().status().equals("UP")
                 ? "is listed, and callers see it as up"
                 : "is listed, but most clients leave it out, because it is "
-                        + PrintedText.words(facts.document().status());
+                        + Words.words(facts.document().status());
         if (facts.override().isPresent()) {
             Optional<PastEvent> set = last(past, "STATUS_SET");
             return new Diagnosis(
                     seen + ": " + set.flatMap(PastEvent::by).orElse("an operator") + " set "
-                            + PrintedText.words(facts.override().get())
+                            + Words.words(facts.override().get())
                             + set.map(event -> " " + ago(event, now)).orElse("") + ", and the instance says " + own,
                     "Remove what was set: rollcall override" + command + " none");
         }
@@ -55,7 +86,7 @@ record Diagnosis(String cause, String next) {
     }
 
     private static String ago(PastEvent event, Instant now) {
-        return PrintedText.time(Duration.between(event.at(), now)) + " ago";
+        return Words.time(Duration.between(event.at(), now)) + " ago";
     }
 
     /**
@@ -63,7 +94,7 @@ record Diagnosis(String cause, String next) {
      *
      * @param unknown says that the instance is not known, with a name that was probably meant
      */
-    static Diagnosis ofGone(List<PastEvent> past, String unknown, Instant now) {
+    private static Diagnosis ofGone(List<PastEvent> past, String unknown, Instant now) {
         if (past.isEmpty()) {
             return new Diagnosis("is not registered, and no node remembers it", "Check the name: " + unknown + ".");
         }

@@ -1,7 +1,7 @@
-package io.rollcall.server.cli.why;
+package io.rollcall.server.protocol.v1.why;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the caller may not see it
  */
-record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
+public record PastEvent(String id, Instant at, String node, String event, String says, Optional<String> by, int times) {
     private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
                 Objects.toString(event.id(), ""),
                 Instant.parse(event.at()),
-                PrintedText.printable(event.node()),
+                Words.printable(event.node()),
                 event.event(),
-                PrintedText.printable(event.says()),
-                Optional.ofNullable(event.by()).map(PrintedText::printable),
+                Words.printable(event.says()),
+                Optional.ofNullable(event.by()).map(Words::printable),
                 event.times());
     }
 
@@ -39,7 +39,7 @@ record PastEvent(String id, Instant at, String node, String event, String says, 
      * Merges what several nodes remember, in the order of time. Of a write that all of them learned, the node that made it
      * knows the author and the exact time.
      */
-    static List<PastEvent> merged(Stream<@Nullable HistoryDocument> histories) {
+    public static List<PastEvent> merged(Stream<@Nullable HistoryDocument> histories) {
         Map<String, PastEvent> events = new LinkedHashMap<>();
         for (HistoryDocument history : histories.filter(Objects::nonNull).toList()) {
             String node = history.node();
@@ -61,17 +61,17 @@ record PastEvent(String id, Instant at, String node, String event, String says, 
     }
 
     /** Returns a line with the same time as in the logs of the nodes. */
-    String line() {
+    public String line() {
         return lineBeginning("");
     }
 
     /** Same as {@link #line}, for a list with events of several instances. */
-    String lineWithId() {
-        return lineBeginning(PrintedText.printable(id) + " ");
+    public String lineWithId() {
+        return lineBeginning(Words.printable(id) + " ");
     }
 
     /** An event in the output of {@code --json}. Only lists of several instances have the id. */
-    record Printed(
+    public record Printed(
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String id,
             String at,
             String node,
@@ -80,7 +80,7 @@ record PastEvent(String id, Instant at, String node, String event, String says, 
             @Nullable String by,
             int times) {}
 
-    Printed printed(@Nullable String shownId) {
+    public Printed printed(@Nullable String shownId) {
         return new Printed(shownId, at.toString(), node, event, says, by.orElse(null), times);
     }
 
