@@ -16,6 +16,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
@@ -27,10 +28,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -220,8 +223,25 @@ public final class PeerReplicator {
      */
     public void queryDelivery(
             PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
+        askAll(PeerAnswer.Watching.class, (link, whenDone) -> links.send(link, query, whenDone), whenAll);
+    }
+
+    /** Same as {@link #queryDelivery}, for an operator's question. A peer of an earlier release gives no answer. */
+    public void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
+        askAll(PeerAnswer.Insight.class, (link, whenDone) -> links.sendOptional(link, inquiry, whenDone), whenAll);
+    }
+
+    /** Sets the function that answers the inquiries of peers, on the threads that receive them. */
+    public void onInquiry(UnaryOperator<String> answerer) {
+        requests.onInquiry(answerer);
+    }
+
+    private <A extends PeerAnswer> void askAll(
+            Class<A> type,
+            BiConsumer<PeerLink, Consumer<@Nullable FromPeer<PeerAnswer>>> send,
+            Consumer<Map<String, Optional<A>>> whenAll) {
         loop.execute(() -> {
-            TreeMap<String, Optional<PeerAnswer.Watching>> answers = new TreeMap<>();
+            TreeMap<String, Optional<A>> answers = new TreeMap<>();
             links.matching(link -> link.isPeer() && !link.isAnswering())
                     .forEach(link -> answers.put(link.name(), Optional.empty()));
             List<PeerLink> answering = links.isStopped() ? List.of() : links.matching(PeerLink::isAnswering);
@@ -231,9 +251,8 @@ public final class PeerReplicator {
             }
             AtomicInteger open = new AtomicInteger(answering.size());
             for (PeerLink link : answering) {
-                links.send(link, query, answer -> {
-                    answers.put(
-                            link.name(), Optional.ofNullable(answer).map(from -> (PeerAnswer.Watching) from.message()));
+                send.accept(link, answer -> {
+                    answers.put(link.name(), Optional.ofNullable(answer).map(from -> type.cast(from.message())));
                     if (open.decrementAndGet() == 0) {
                         whenAll.accept(answers);
                     }

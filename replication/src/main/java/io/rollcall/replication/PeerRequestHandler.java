@@ -16,6 +16,7 @@ import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Answers the requests of peers on the threads that received them. */
 final class PeerRequestHandler {
@@ -29,6 +30,7 @@ final class PeerRequestHandler {
     private final Loop loop;
     private final int partBytes;
     private final Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery;
+    private volatile UnaryOperator<String> inquiries = question -> "";
 
     PeerRequestHandler(
             Replica replica,
@@ -44,6 +46,10 @@ final class PeerRequestHandler {
         this.loop = loop;
         this.partBytes = partBytes;
         this.delivery = delivery;
+    }
+
+    void onInquiry(UnaryOperator<String> answerer) {
+        inquiries = answerer;
     }
 
     byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {
@@ -68,6 +74,7 @@ final class PeerRequestHandler {
             case REPAIR -> distro.repair((PeerRequest.Repair) request);
             case FORWARD -> replica.protocol().forwarded(sender, (PeerRequest.Forward) request);
             case CLAIM -> replica.protocol().claimed(sender, (PeerRequest.Claims) request);
+            case INQUIRY -> new PeerAnswer.Insight(inquiries.apply(((PeerRequest.Inquiry) request).question()));
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
         };
     }

@@ -15,6 +15,7 @@ import io.rollcall.replication.record.Version;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -228,6 +229,11 @@ final class MessageReader implements Closeable {
             throw refusal(what + " has " + bytes.length + " bytes, more than " + most);
         }
         return bytes;
+    }
+
+    /** Reads a text that may be longer than the parser's limit for strings. */
+    String document(String what) throws IOException {
+        return new String(bytes(what, WireLimits.MESSAGE_BYTES), StandardCharsets.UTF_8);
     }
 
     NodeId node(String what) throws IOException {

@@ -271,6 +271,10 @@ final class MessageWriter implements Closeable {
         return this;
     }
 
+    MessageWriter document(String name, String text) throws IOException {
+        return display ? text(name, text) : json(name, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     @Override
     public void close() throws IOException {
         out.close();

@@ -280,6 +280,18 @@ public sealed interface PeerAnswer {
         }
     }
 
+    /** The answer to a {@link PeerRequest.Inquiry}; empty if this node does not know the question. */
+    record Insight(String answer) implements PeerAnswer {
+        static Insight read(MessageReader in) throws IOException {
+            return new Insight(in.document("answer"));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.document("answer", answer);
+        }
+    }
+
     /** Refuses any request: the answering node is fenced or shutting down. */
     record Declined(String why) implements PeerAnswer {
         static Declined read(MessageReader in) throws IOException {

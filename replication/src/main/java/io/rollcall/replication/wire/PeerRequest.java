@@ -25,7 +25,9 @@ public sealed interface PeerRequest {
         // 7 is not available: its answer would have the number of a declined request.
         TOLD("told", 8, DeliveryQuery.class, DeliveryQuery::read, PeerAnswer.Watching.class, PeerAnswer.Watching::read),
         /** Earlier releases answer this kind with 404. */
-        CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.Verdicts.class, PeerAnswer.Verdicts::read);
+        CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.Verdicts.class, PeerAnswer.Verdicts::read),
+        /** Earlier releases answer this kind with 404. */
+        INQUIRY("inquiry", 10, Inquiry.class, Inquiry::read, PeerAnswer.Insight.class, PeerAnswer.Insight::read);
 
         /** All kinds, without the copy that {@code values()} makes. */
         static final List<Kind> ALL = List.of(values());
@@ -225,6 +227,18 @@ public sealed interface PeerRequest {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.number("number", number).vector("upTo", upTo).number("raft", raft);
+        }
+    }
+
+    /** A question of an operator about the receiver's state. It changes nothing, and only the server reads its text. */
+    record Inquiry(String question) implements PeerRequest {
+        private static Inquiry read(MessageReader in) throws IOException {
+            return new Inquiry(in.document("question"));
+        }
+
+        @Override
+        public void write(MessageWriter out) throws IOException {
+            out.document("question", question);
         }
     }
 }

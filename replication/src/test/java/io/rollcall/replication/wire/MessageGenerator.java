@@ -201,6 +201,7 @@ public final class MessageGenerator {
                 new PeerRequest.Forward(node(), some(() -> new PeerRequest.Forward.Renewal(key(), version())));
             case CLAIM ->
                 new PeerRequest.Claims(some(() -> new PeerRequest.Claims.Claim(key(), Duration.ofNanos(natural()))));
+            case INQUIRY -> new PeerRequest.Inquiry(any(NAMES));
             case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural());
         };
     }
@@ -227,6 +228,7 @@ public final class MessageGenerator {
             case BUCKETS -> new PeerAnswer.Listing(digestKey(), vector(), buckets(), some(this::listed));
             case REPAIR -> new PeerAnswer.Repaired(some(this::record));
             case CLAIM -> new PeerAnswer.Verdicts(some(() -> any(List.of(PeerAnswer.Verdicts.Verdict.values()))));
+            case INQUIRY -> new PeerAnswer.Insight(any(NAMES));
             case FORWARD -> new PeerAnswer.Forwarded(some(this::result));
             case TOLD ->
                 new PeerAnswer.Watching(

@@ -1,10 +1,24 @@
 package io.rollcall.server.protocol;
 
 import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The other nodes of the cluster. Thread-safe. */
 public interface Peers extends DeliveryTracker.Others {
     /** The links to them at this moment. */
     ClusterView view();
+
+    /** Sends an operator's question to each of them, and returns the answers by name within a few seconds. */
+    default void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
+        whenAll.accept(Map.of());
+    }
+
+    /** Sets the function that answers their questions. It must not wait. */
+    default void onInquiry(UnaryOperator<String> answerer) {}
 }

@@ -1,9 +1,7 @@
 package io.rollcall.server.cli.console;
 
-import io.rollcall.server.platform.logging.ControlCharacters;
 import io.rollcall.server.platform.logging.Words;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;

@@ -62,8 +62,7 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
     public InstanceFacts facts() {
         InstanceDocument document = document();
         KnownNames names = new KnownNames(node);
-        ApplicationDocument application = node
-                .as(ApplicationDocument.class, names.application(key.app()));
+        ApplicationDocument application = node.as(ApplicationDocument.class, names.application(key.app()));
         return application.instances().stream()
                 .filter(listed -> listed.id().equals(key.id()))
                 .map(listed -> new InstanceFacts(document, listed))

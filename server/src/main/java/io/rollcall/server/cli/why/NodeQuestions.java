@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.why;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
@@ -25,8 +24,7 @@ final class NodeQuestions {
     static NodeFindings findings(InstanceClient instance, Instant now) {
         NodeClient node = instance.node();
         ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
-        Optional<InstanceFacts> facts =
-                instance.isKnown() ? Optional.of(instance.facts()) : Optional.empty();
+        Optional<InstanceFacts> facts = instance.isKnown() ? Optional.of(instance.facts()) : Optional.empty();
         HistoryDocument history = history(node, instance.path());
         List<String> story = new ArrayList<>(
                 facts.isPresent()

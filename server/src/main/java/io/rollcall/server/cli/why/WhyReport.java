@@ -7,9 +7,7 @@ import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * What several nodes know of an instance.

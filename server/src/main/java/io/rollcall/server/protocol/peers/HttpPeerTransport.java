@@ -58,7 +58,7 @@ public final class HttpPeerTransport implements PeerTransport {
 
     private static Duration timeout(PeerRequest.Kind kind) {
         return switch (kind) {
-            case BATCH, FORWARD, DIGEST, TOLD, CLAIM -> Duration.ofSeconds(2);
+            case BATCH, FORWARD, DIGEST, TOLD, CLAIM, INQUIRY -> Duration.ofSeconds(2);
             case PULL, BUCKETS, REPAIR -> Duration.ofSeconds(10);
         };
     }

@@ -45,6 +45,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -177,6 +178,16 @@ final class Membership implements Feature.Part, Peers {
     @Override
     public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
         replicator.queryDelivery(query, whenAll);
+    }
+
+    @Override
+    public void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
+        replicator.inquire(inquiry, whenAll);
+    }
+
+    @Override
+    public void onInquiry(UnaryOperator<String> answerer) {
+        replicator.onInquiry(answerer);
     }
 
     @Override

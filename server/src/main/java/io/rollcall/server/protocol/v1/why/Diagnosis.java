@@ -48,7 +48,7 @@ public record Diagnosis(String cause, String next) {
     }
 
     /** Explains the status of an instance that a node lists. {@code past} names the author of a set status. */
-    private static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
+    public static Diagnosis ofListed(InstanceKey key, InstanceFacts facts, List<PastEvent> past, Instant now) {
         Namespace namespace = Namespace.of(key);
         String command = (namespace.isPublic() ? " " : " --namespace " + namespace + " ")
                 + Words.argument(Namespace.shown(key.app())) + " " + Words.argument(key.id());

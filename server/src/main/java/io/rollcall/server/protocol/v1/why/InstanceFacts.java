@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import java.time.Duration;

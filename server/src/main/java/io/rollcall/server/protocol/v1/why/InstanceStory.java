@@ -21,16 +21,16 @@ public final class InstanceStory {
      *
      * @param protection what self-preservation holds
      */
-    public static List<String> ofKnown(InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
+    public static List<String> ofKnown(
+            InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
         List<String> story = new ArrayList<>();
         String registered = "registered " + Words.time(Duration.between(facts.registeredAt(), now)) + " ago";
         if (facts.listed().isPersistent()) {
             story.add("It is a persistent entry, " + registered + ". It stays until somebody removes it.");
             facts.check().ifPresent(says -> story.add("The registry's health check says: " + says + "."));
         } else if (facts.listed().held()) {
-            story.add(
-                    "It has not renewed for " + Words.time(facts.listed().sinceRenewal())
-                            + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
+            story.add("It has not renewed for " + Words.time(facts.listed().sinceRenewal())
+                    + ", and its lease has expired. It is still listed: " + holder(key, protection) + ".");
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
                     + Words.time(facts.listed().sinceRenewal()) + " ago.");

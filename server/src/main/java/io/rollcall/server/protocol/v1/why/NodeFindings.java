@@ -1,10 +1,6 @@
 package io.rollcall.server.protocol.v1.why;
 
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,5 +18,4 @@ public record NodeFindings(
         Optional<InstanceFacts> facts,
         String unknown,
         @Nullable HistoryDocument history,
-        List<String> story) {
-}
+        List<String> story) {}
