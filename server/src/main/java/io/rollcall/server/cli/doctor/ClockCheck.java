@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.server.cli.remote.ClockReading;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.protocol.Finding;
 import java.time.Duration;

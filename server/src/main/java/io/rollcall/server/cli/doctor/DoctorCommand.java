@@ -7,6 +7,7 @@ import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.AccessOptions;
+import io.rollcall.server.cli.remote.ClockReading;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;

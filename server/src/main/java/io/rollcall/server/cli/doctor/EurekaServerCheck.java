@@ -2,8 +2,8 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.migration.RegistryAddress;
-import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Finding;

@@ -5,6 +5,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeAccess;
+import io.rollcall.server.cli.remote.RegistryAddress;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

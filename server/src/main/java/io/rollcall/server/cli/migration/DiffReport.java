@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Two registries and their differences, printed as lines for people or as one JSON document for programs. */
-record DiffReport(Snapshot first, Snapshot second, List<Difference> differences) {
+record DiffReport(Listing first, Listing second, List<InstanceDifference> differences) {
     private static final int MAX_LINES = 1_000;
     private static final int MAX_VALUE_LENGTH = 120;
 
@@ -20,8 +20,8 @@ record DiffReport(Snapshot first, Snapshot second, List<Difference> differences)
     private static final ObjectMapper JSON =
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
-    static DiffReport of(Snapshot first, Snapshot second) {
-        return new DiffReport(first, second, Comparison.of(first, second));
+    static DiffReport of(Listing first, Listing second) {
+        return new DiffReport(first, second, ListingComparison.of(first, second));
     }
 
     boolean isEqual() {
@@ -33,15 +33,15 @@ record DiffReport(Snapshot first, Snapshot second, List<Difference> differences)
         out.println("second: " + second.base() + " has " + second.size());
         differences.stream().limit(MAX_LINES).map(DiffReport::line).forEach(out::println);
         if (differences.size() > MAX_LINES) {
-            out.println("... and " + Snapshot.counted(differences.size() - MAX_LINES, "difference")
+            out.println("... and " + Listing.counted(differences.size() - MAX_LINES, "difference")
                     + " more; --json lists all");
         }
         out.println(summary());
     }
 
-    private static String line(Difference difference) {
+    private static String line(InstanceDifference difference) {
         String name = Excerpt.of(difference.app() + "/" + difference.id(), MAX_VALUE_LENGTH);
-        if (difference.field().equals(Difference.PRESENCE)) {
+        if (difference.field().equals(InstanceDifference.PRESENCE)) {
             return difference.first() != null
                     ? name + ": only at the first (" + difference.first() + ")"
                     : name + ": only at the second (" + difference.second() + ")";
@@ -62,14 +62,14 @@ record DiffReport(Snapshot first, Snapshot second, List<Difference> differences)
                 .map(difference -> difference.app() + "/" + difference.id())
                 .distinct()
                 .count();
-        return Snapshot.counted(differences.size(), "difference") + " in "
-                + Snapshot.counted(instances, "instance") + ": " + only(true) + " only at the first, "
+        return Listing.counted(differences.size(), "difference") + " in "
+                + Listing.counted(instances, "instance") + ": " + only(true) + " only at the first, "
                 + only(false) + " only at the second.";
     }
 
     private long only(boolean atTheFirst) {
         return differences.stream()
-                .filter(difference -> difference.field().equals(Difference.PRESENCE))
+                .filter(difference -> difference.field().equals(InstanceDifference.PRESENCE))
                 .filter(difference -> (difference.first() != null) == atTheFirst)
                 .count();
     }
@@ -86,7 +86,7 @@ record DiffReport(Snapshot first, Snapshot second, List<Difference> differences)
         }
     }
 
-    private static ObjectNode side(Snapshot snapshot) {
+    private static ObjectNode side(Listing snapshot) {
         return JSON.createObjectNode()
                 .put("url", snapshot.base().toString())
                 .put("applications", snapshot.applications().size())

@@ -5,6 +5,7 @@ import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.RegistryAddress;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

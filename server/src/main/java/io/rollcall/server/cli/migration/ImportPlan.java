@@ -27,14 +27,14 @@ record ImportPlan(
         Map<InstanceKey, String> refused) {
     private static final int MAX_BYTES = 1_024 * 1_024; // default of limits.document-kib
 
-    static ImportPlan of(Snapshot source, @Nullable Snapshot target, long nowMillis) {
+    static ImportPlan of(Listing source, @Nullable Listing target, long nowMillis) {
         Map<InstanceKey, RegisteredInstance> there = new HashMap<>();
         if (target != null) {
             target.instances().forEach(instance -> there.put(instance.key(), instance));
         }
         ImportPlan plan =
                 new ImportPlan(new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
-        Comparison.byKey(source)
+        ListingComparison.byKey(source)
                 .values()
                 .forEach(instance -> plan.decide(instance, there.get(instance.key()), nowMillis));
         return plan;
@@ -53,7 +53,7 @@ record ImportPlan(
         } else if (DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.OLDER_409) {
             left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
         } else {
-            Set<String> names = Comparison.differing(Comparison.fields(held), Comparison.fields(instance));
+            Set<String> names = ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(instance));
             if (names.isEmpty()) {
                 same.add(instance);
             } else {

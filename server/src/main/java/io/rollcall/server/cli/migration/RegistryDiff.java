@@ -2,6 +2,8 @@ package io.rollcall.server.cli.migration;
 
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +18,12 @@ public final class RegistryDiff {
 
     private static final Duration BETWEEN = Duration.ofSeconds(1);
 
-    private final SnapshotReader reader;
+    private final ListingReader reader;
     private final Console console;
     private final boolean json;
 
     public RegistryDiff(RegistryHttp http, Console console, boolean json) {
-        this.reader = new SnapshotReader(http);
+        this.reader = new ListingReader(http);
         this.console = console;
         this.json = json;
     }

@@ -8,6 +8,8 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
@@ -34,7 +36,7 @@ public final class RegistryImport {
     private static final int MAX_NAME_LENGTH = 120;
 
     private final RegistryHttp http;
-    private final SnapshotReader reader;
+    private final ListingReader reader;
     private final Console console;
     private final boolean json;
     private final PrintWriter out;
@@ -42,7 +44,7 @@ public final class RegistryImport {
     /** @param json whether to print one JSON document instead of lines */
     public RegistryImport(RegistryHttp http, Console console, boolean json) {
         this.http = http;
-        this.reader = new SnapshotReader(http);
+        this.reader = new ListingReader(http);
         this.console = console;
         this.json = json;
         this.out = json ? new PrintWriter(Writer.nullWriter()) : console.out();
@@ -50,13 +52,13 @@ public final class RegistryImport {
 
     /** Dry run: prints what an import would do, and changes nothing. */
     public int dryRun(RegistryAddress from, Optional<RegistryAddress> to) {
-        Snapshot source = reader.read(from);
+        Listing source = reader.read(from);
         ImportPlan plan = plan(source, to.map(reader::read).orElse(null));
         lines(plan.bring().stream().map(RegistryImport::line).toList());
         odd(source);
         exceptions(source, plan, plan.refused());
         out.println("A dry run: nothing was changed. "
-                + Snapshot.counted(plan.bring().size(), "instance")
+                + Listing.counted(plan.bring().size(), "instance")
                 + " would come over, " + plan.same().size() + " are there alike, "
                 + plan.left().size() + " would be left, "
                 + (plan.refused().size() + source.unusable().size()) + " cannot come.");
@@ -65,8 +67,8 @@ public final class RegistryImport {
     }
 
     public int run(RegistryAddress from, RegistryAddress to) {
-        Snapshot source = reader.read(from);
-        Snapshot target = reader.read(to);
+        Listing source = reader.read(from);
+        Listing target = reader.read(to);
         ImportPlan plan = plan(source, target);
         odd(source);
         out.flush();
@@ -76,7 +78,7 @@ public final class RegistryImport {
         refused.putAll(missing(reader.read(to), plan.bring(), byTarget.keySet()));
         exceptions(source, plan, refused);
         int came = plan.bring().size() + plan.refused().size() - refused.size();
-        out.println(Snapshot.counted(came, "instance") + " came over, "
+        out.println(Listing.counted(came, "instance") + " came over, "
                 + plan.same().size() + " were there alike, "
                 + plan.left().size() + " were left, "
                 + (refused.size() + source.unusable().size())
@@ -89,7 +91,7 @@ public final class RegistryImport {
         return code(source, refused);
     }
 
-    private void document(Snapshot source, ImportPlan plan, Map<InstanceKey, String> refused, boolean dryRun) {
+    private void document(Listing source, ImportPlan plan, Map<InstanceKey, String> refused, boolean dryRun) {
         if (!json) {
             return;
         }
@@ -113,7 +115,7 @@ public final class RegistryImport {
         }
     }
 
-    private ImportPlan plan(Snapshot source, @Nullable Snapshot target) {
+    private ImportPlan plan(Listing source, @Nullable Listing target) {
         out.println("from: " + source.base() + " has " + source.size());
         if (target != null) {
             out.println("to:   " + target.base() + " has " + target.size());
@@ -122,8 +124,8 @@ public final class RegistryImport {
     }
 
     private static Map<InstanceKey, String> missing(
-            Snapshot after, List<RegisteredInstance> brought, Set<InstanceKey> refused) {
-        Set<InstanceKey> there = Comparison.byKey(after).keySet();
+            Listing after, List<RegisteredInstance> brought, Set<InstanceKey> refused) {
+        Set<InstanceKey> there = ListingComparison.byKey(after).keySet();
         Map<InstanceKey, String> missing = new LinkedHashMap<>();
         for (RegisteredInstance instance : brought) {
             if (!there.contains(instance.key()) && !refused.contains(instance.key())) {
@@ -143,7 +145,7 @@ public final class RegistryImport {
         return (seconds.getMin() == seconds.getMax() ? "" : seconds.getMin() + " to ") + seconds.getMax() + " s";
     }
 
-    private static int code(Snapshot source, Map<InstanceKey, String> refused) {
+    private static int code(Listing source, Map<InstanceKey, String> refused) {
         return refused.isEmpty() && source.unusable().isEmpty() ? DONE : INCOMPLETE;
     }
 
@@ -162,13 +164,13 @@ public final class RegistryImport {
         return Excerpt.of(key.toString(), MAX_NAME_LENGTH);
     }
 
-    private void odd(Snapshot source) {
+    private void odd(Listing source) {
         lines(InstanceWarnings.of(source.instances(), console.wall().instant()).stream()
                 .map(oddity -> "odd: " + name(oddity.key()) + ": " + oddity.what())
                 .toList());
     }
 
-    private void exceptions(Snapshot source, ImportPlan plan, Map<InstanceKey, String> refused) {
+    private void exceptions(Listing source, ImportPlan plan, Map<InstanceKey, String> refused) {
         lines(named("left: ", plan.left()));
         lines(named("not taken: ", refused));
         lines(source.unusable().stream()

@@ -2,8 +2,6 @@ package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.migration.RegistryAddress;
-import io.rollcall.server.cli.migration.RegistryHttp;
 import io.rollcall.server.platform.config.CommandVariable;
 import java.nio.file.Path;
 import java.time.Duration;

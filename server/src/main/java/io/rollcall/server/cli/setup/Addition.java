@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param folder the one that {@link Setup#create} has written
  * @param all the nodes from then on
  */
-public record Addition(Path folder, Plan before, Plan all) {
+public record Addition(Path folder, SetupPlan before, SetupPlan all) {
     /** The files that are the same at all nodes, and that only nodes have. */
     static final List<String> SHARED = List.of(NodeConfig.ACCESS, NodeConfig.CLUSTER_SECRET);
 
@@ -24,8 +24,8 @@ public record Addition(Path folder, Plan before, Plan all) {
      * @throws IllegalArgumentException unless all of them are new and fit to the others
      */
     public static Addition plan(Path folder, List<String> nodes) {
-        Plan before = Plan.read(folder);
-        List<PlannedNode> added = Plan.parse(nodes).nodes();
+        SetupPlan before = SetupPlan.read(folder);
+        List<PlannedNode> added = SetupPlan.parse(nodes).nodes();
         for (PlannedNode node : added) {
             if (before.has(node.name())) {
                 throw new IllegalArgumentException(

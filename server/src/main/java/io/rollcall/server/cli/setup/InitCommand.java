@@ -58,11 +58,11 @@ public final class InitCommand implements Subcommand {
         }
         try {
             if (renews) {
-                renew(Renewal.plan(folder, nodes), instructions, console);
+                renew(CertificateRenewal.plan(folder, nodes), instructions, console);
             } else if (adds) {
                 add(Addition.plan(folder, nodes), instructions, console);
             } else {
-                create(Plan.parse(nodes), instructions, console);
+                create(SetupPlan.parse(nodes), instructions, console);
             }
             return 0;
         } catch (IllegalArgumentException wrong) {
@@ -72,7 +72,7 @@ public final class InitCommand implements Subcommand {
         }
     }
 
-    private static void create(Plan plan, Instructions instructions, Console console) throws IOException {
+    private static void create(SetupPlan plan, Instructions instructions, Console console) throws IOException {
         try (NewFolder made = newFolder(instructions.folder())) {
             console.err().println("Creating keys and certificates ...");
             Setup.Secrets secrets = new Setup(new SecureRandom()).create(plan, made);
@@ -86,7 +86,7 @@ public final class InitCommand implements Subcommand {
         instructions.afterAddition(addition).forEach(console.out()::println);
     }
 
-    private static void renew(Renewal renewal, Instructions instructions, Console console) throws IOException {
+    private static void renew(CertificateRenewal renewal, Instructions instructions, Console console) throws IOException {
         RenewalFolders renewals = new RenewalFolders(renewal.folder());
         Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {

@@ -14,7 +14,7 @@ import java.util.List;
 public record Instructions(Path folder, Launcher launcher) {
     private static final String CREDENTIALS = Setup.Secrets.ADMIN_NAME + ".credentials";
 
-    public List<String> afterSetup(Plan plan, Setup.Secrets secrets) {
+    public List<String> afterSetup(SetupPlan plan, Setup.Secrets secrets) {
         List<String> lines = new ArrayList<>();
         lines.add("Only new certificates need " + folder.resolve(Authorities.FOLDER)
                 + ": keep it where no node and no client can read it.");
@@ -72,7 +72,7 @@ public record Instructions(Path folder, Launcher launcher) {
         return lines;
     }
 
-    private List<String> start(Plan plan, List<PlannedNode> nodes) {
+    private List<String> start(SetupPlan plan, List<PlannedNode> nodes) {
         String serve = launcher.words() + " --config " + NodeConfig.FILE;
         if (plan.isCluster() && !plan.nodes().get(0).isLoopback()) {
             List<String> folders = nodes.stream()
@@ -91,7 +91,7 @@ public record Instructions(Path folder, Launcher launcher) {
         return lines;
     }
 
-    private List<String> variables(Plan plan) {
+    private List<String> variables(SetupPlan plan) {
         return List.of(
                 export(CommandVariable.AT, Launcher.quoted(plan.each(PlannedNode::url))),
                 export(CommandVariable.TRUSTED_FILE, path(Setup.CLIENTS + "/" + NodeConfig.TRUSTED)),

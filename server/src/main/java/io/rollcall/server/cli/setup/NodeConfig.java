@@ -18,7 +18,7 @@ final class NodeConfig {
 
     private NodeConfig() {}
 
-    static String yaml(PlannedNode node, Plan plan) {
+    static String yaml(PlannedNode node, SetupPlan plan) {
         Map<String, String> settings = new LinkedHashMap<>();
         // A node may be called null, which YAML reads as no value.
         settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");

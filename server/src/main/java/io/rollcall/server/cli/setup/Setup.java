@@ -31,12 +31,12 @@ public final class Setup {
     }
 
     /** Writes and publishes all that the nodes and their clients need. */
-    public Secrets create(Plan plan, NewFolder folder) throws IOException {
+    public Secrets create(SetupPlan plan, NewFolder folder) throws IOException {
         Authorities authorities =
                 Authorities.create(Keytool.ofThisJava(folder.work()), hex(NUMBER_BYTES), plan.isCluster());
         authorities.save(folder);
         authorities.writeTrusted(folder);
-        folder.write(Plan.FILE, plan.text());
+        folder.write(SetupPlan.FILE, plan.text());
         Secrets secrets = new Secrets(GeneratedSecret.generate(random), GeneratedSecret.generate(random));
         AccessFile access = AccessFile.EMPTY
                 .with(entry(Secrets.CLIENTS_NAME, "register=*", secrets.clients))

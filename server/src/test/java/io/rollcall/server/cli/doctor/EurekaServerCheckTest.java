@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.server.cli.migration.RegistryHttp;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.protocol.Finding;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.testkit.JsonText;
 import java.io.PrintWriter;

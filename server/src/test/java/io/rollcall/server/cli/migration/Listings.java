@@ -61,15 +61,15 @@ final class Listings {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 
-    static Snapshot snapshot(RegisteredInstance... instances) {
+    static Listing snapshot(RegisteredInstance... instances) {
         return snapshot(json(instances));
     }
 
-    static Snapshot snapshot(String json) {
+    static Listing snapshot(String json) {
         List<io.rollcall.client.wire.UnusableInstance> unusable = new ArrayList<>();
         Applications applications = EurekaJson.readApplications(
                 new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), unusable::add);
-        return new Snapshot(URI.create("http://test.example/eureka/"), applications.applications(), unusable);
+        return new Listing(URI.create("http://test.example/eureka/"), applications.applications(), unusable);
     }
 
     /** The recorded answer of a real Spring Cloud Eureka server to {@code apps}. */

@@ -224,7 +224,7 @@ class InitCommandTest {
         Properties system = new Properties();
         system.put("rollcall.launcher", script.toString());
         List<String> commands = new Instructions(own, Launcher.of(system, Map.of()))
-                .afterSetup(Plan.parse(List.of("a=[::1]")), new Setup.Secrets("c", "-secret")).stream()
+                .afterSetup(SetupPlan.parse(List.of("a=[::1]")), new Setup.Secrets("c", "-secret")).stream()
                         .filter(line -> line.startsWith("  ") && !line.startsWith("  https"))
                         .toList();
 

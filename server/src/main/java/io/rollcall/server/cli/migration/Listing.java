@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The content of a registry. The URL at which it answered ends with a slash and has no credentials. */
-record Snapshot(URI base, List<Application> applications, List<UnusableInstance> unusable) {
+record Listing(URI base, List<Application> applications, List<UnusableInstance> unusable) {
     List<RegisteredInstance> instances() {
         return applications.stream()
                 .flatMap(application -> application.instances().stream())

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which differences between registries count, and which do not. */
-class ComparisonTest {
+class ListingComparisonTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -40,7 +40,7 @@ class ComparisonTest {
         String other = recorded().replaceAll(kept, Matcher.quoteReplacement(field + ":" + number));
 
         assertThat(other).isNotEqualTo(recorded());
-        assertThat(Comparison.of(snapshot(recorded()), snapshot(other))).isEmpty();
+        assertThat(ListingComparison.of(snapshot(recorded()), snapshot(other))).isEmpty();
     }
 
     @ParameterizedTest
@@ -70,8 +70,8 @@ class ComparisonTest {
         String other = recorded().replaceFirst(Pattern.quote(here), Matcher.quoteReplacement(there));
 
         assertThat(other).isNotEqualTo(recorded());
-        assertThat(Comparison.of(snapshot(recorded()), snapshot(other)))
-                .extracting(Difference::field)
+        assertThat(ListingComparison.of(snapshot(recorded()), snapshot(other)))
+                .extracting(InstanceDifference::field)
                 .containsExactly(field);
     }
 
@@ -79,15 +79,15 @@ class ComparisonTest {
     void an_instance_that_only_one_registry_has_is_one_difference() {
         RegisteredInstance both = up("ORDERS", "both");
 
-        assertThat(Comparison.of(snapshot(both, up("ORDERS", "here")), snapshot(both, up("STOCK", "there"))))
+        assertThat(ListingComparison.of(snapshot(both, up("ORDERS", "here")), snapshot(both, up("STOCK", "there"))))
                 .containsExactly(
-                        new Difference("ORDERS", "here", Difference.PRESENCE, "UP", null),
-                        new Difference("STOCK", "there", Difference.PRESENCE, null, "UP"));
+                        new InstanceDifference("ORDERS", "here", InstanceDifference.PRESENCE, "UP", null),
+                        new InstanceDifference("STOCK", "there", InstanceDifference.PRESENCE, null, "UP"));
     }
 
     @Test
     void the_order_of_instances_is_ignored() {
-        assertThat(Comparison.of(
+        assertThat(ListingComparison.of(
                         snapshot(up("A", "1"), up("A", "2"), up("B", "1")),
                         snapshot(up("B", "1"), up("A", "2"), up("A", "1"))))
                 .isEmpty();
@@ -102,22 +102,22 @@ class ComparisonTest {
         RegisteredInstance there =
                 shown(here.instance().withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE);
 
-        List<Difference> differences = Comparison.of(snapshot(up("Z", "z"), here), snapshot(there));
+        List<InstanceDifference> differences = ListingComparison.of(snapshot(up("Z", "z"), here), snapshot(there));
 
         assertThat(differences)
                 .containsExactly(
-                        new Difference("ORDERS", "o", "overriddenStatus", "UNKNOWN", "OUT_OF_SERVICE"),
-                        new Difference("ORDERS", "o", "status", "UP", "OUT_OF_SERVICE"),
-                        new Difference("Z", "z", Difference.PRESENCE, "UP", null));
+                        new InstanceDifference("ORDERS", "o", "overriddenStatus", "UNKNOWN", "OUT_OF_SERVICE"),
+                        new InstanceDifference("ORDERS", "o", "status", "UP", "OUT_OF_SERVICE"),
+                        new InstanceDifference("Z", "z", InstanceDifference.PRESENCE, "UP", null));
     }
 
     @Test
     void an_invalid_instance_is_a_difference_unless_both_registries_have_it() {
         String broken = Listings.json(up("ORDERS", "bad"), up("ORDERS", "good")).replaceFirst("8080", "70000");
 
-        assertThat(Comparison.of(snapshot(broken), snapshot(up("ORDERS", "good"))))
+        assertThat(ListingComparison.of(snapshot(broken), snapshot(up("ORDERS", "good"))))
                 .containsExactly(
-                        new Difference("ORDERS", "bad", "unreadable", "port 70000 is out of range 0 to 65535", null));
-        assertThat(Comparison.of(snapshot(broken), snapshot(broken))).isEmpty();
+                        new InstanceDifference("ORDERS", "bad", "unreadable", "port 70000 is out of range 0 to 65535", null));
+        assertThat(ListingComparison.of(snapshot(broken), snapshot(broken))).isEmpty();
     }
 }

@@ -13,16 +13,16 @@ import java.util.Optional;
  * @param renewed the nodes that get certificates
  * @param all all nodes from then on
  */
-public record Renewal(Path folder, Plan before, Plan renewed, Plan all) {
+public record CertificateRenewal(Path folder, SetupPlan before, SetupPlan renewed, SetupPlan all) {
     /**
      * Reads the plan of a folder, and changes it.
      *
      * @param changed nodes that have other hosts than before, or are new; if there are none, all nodes are renewed
      */
-    public static Renewal plan(Path folder, List<String> changed) {
-        Plan before = Plan.read(folder);
-        Plan renewed = changed.isEmpty() ? before : Plan.parse(changed);
-        return new Renewal(folder, before, renewed, before.with(renewed.nodes()));
+    public static CertificateRenewal plan(Path folder, List<String> changed) {
+        SetupPlan before = SetupPlan.read(folder);
+        SetupPlan renewed = changed.isEmpty() ? before : SetupPlan.parse(changed);
+        return new CertificateRenewal(folder, before, renewed, before.with(renewed.nodes()));
     }
 
     /** Returns the nodes that are new to a cluster, and so need more than certificates, unless they have folders. */

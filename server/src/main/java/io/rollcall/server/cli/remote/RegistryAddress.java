@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.migration;
+package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.ServerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -47,7 +47,7 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
     }
 
     /** Where {@code apps} may be: below {@code eureka/} at Spring's servers, {@code eureka/v2/} at Netflix's. */
-    List<URI> bases() {
+    public List<URI> bases() {
         String path = typed.getPath();
         return path.endsWith("/eureka/") || path.endsWith("/v2/")
                 ? List.of(typed, typed.resolve("v2/"))

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The nodes to be set up: one, or all of a cluster. */
-public record Plan(List<PlannedNode> nodes) {
+public record SetupPlan(List<PlannedNode> nodes) {
     /** More members of the Raft group only make its writes slower. */
     private static final int MAX_NODES = 9;
 
@@ -26,7 +26,7 @@ public record Plan(List<PlannedNode> nodes) {
     private static final int MAX_BYTES = 1 << 20;
 
     /** @throws IllegalArgumentException if the nodes could not work together; the message says why */
-    public Plan {
+    public SetupPlan {
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty()) {
             throw new IllegalArgumentException("name the nodes: " + PlannedNode.FORM);
@@ -57,12 +57,12 @@ public record Plan(List<PlannedNode> nodes) {
     }
 
     /** Reads one node from each argument. */
-    public static Plan parse(List<String> arguments) {
-        return new Plan(arguments.stream().map(PlannedNode::parse).toList());
+    public static SetupPlan parse(List<String> arguments) {
+        return new SetupPlan(arguments.stream().map(PlannedNode::parse).toList());
     }
 
     /** Reads the nodes of a folder that {@link Setup#create} has written. */
-    static Plan read(Path folder) {
+    static SetupPlan read(Path folder) {
         Path file = folder.resolve(FILE);
         try {
             return parse(TextFile.read(file, MAX_BYTES).lines());
@@ -83,11 +83,11 @@ public record Plan(List<PlannedNode> nodes) {
     }
 
     /** Returns this plan with other hosts for some nodes, or with more nodes. */
-    Plan with(List<PlannedNode> changed) {
+    SetupPlan with(List<PlannedNode> changed) {
         Map<String, PlannedNode> byName = new LinkedHashMap<>();
         nodes.forEach(node -> byName.put(node.name(), node));
         changed.forEach(node -> byName.put(node.name(), node));
-        return new Plan(List.copyOf(byName.values()));
+        return new SetupPlan(List.copyOf(byName.values()));
     }
 
     boolean has(String name) {

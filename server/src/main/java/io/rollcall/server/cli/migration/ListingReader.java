@@ -6,6 +6,8 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -16,14 +18,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a registry as Eureka clients do. Tries the usual paths below the given URL. */
-final class SnapshotReader {
+final class ListingReader {
     private final RegistryHttp http;
 
-    SnapshotReader(RegistryHttp http) {
+    ListingReader(RegistryHttp http) {
         this.http = http;
     }
 
-    Snapshot read(RegistryAddress address) {
+    Listing read(RegistryAddress address) {
         @Nullable String first = null;
         for (URI base : address.bases()) {
             RegistryHttp.Answer answer = http.await(address, http.start(apps(address, base), RegistryHttp.MAX_BYTES));
@@ -55,7 +57,7 @@ final class SnapshotReader {
                 .build();
     }
 
-    private static Snapshot snapshot(URI base, RegistryHttp.Answer answer) throws IOException {
+    private static Listing snapshot(URI base, RegistryHttp.Answer answer) throws IOException {
         String type = answer.header("Content-Type").toLowerCase(Locale.ROOT);
         if (!type.contains("json")) {
             throw new IOException("what answers at " + base + "apps is no registry: it sends "
@@ -65,7 +67,7 @@ final class SnapshotReader {
         List<UnusableInstance> unusable = new ArrayList<>();
         try (InputStream json = answer.unpacked()) {
             Applications applications = EurekaJson.readApplications(json, unusable::add);
-            return new Snapshot(base, applications.applications(), unusable);
+            return new Listing(base, applications.applications(), unusable);
         } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
             throw new IOException(
                     "the answer of " + base + "apps is not the list of a registry, or was cut off on its way: "

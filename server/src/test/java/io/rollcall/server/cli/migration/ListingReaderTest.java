@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.testkit.Gzip;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finds and reads registries of every kind, and explains answers of other servers. */
-class SnapshotReaderTest {
+class ListingReaderTest {
     private static final String LISTING = Listings.json(up("ORDERS", "o-1"), up("STOCK", "s-1"));
 
     @AutoClose
@@ -36,9 +38,9 @@ class SnapshotReaderTest {
         server.mock.stubFor(any(anyUrl()).willReturn(answer));
     }
 
-    private Snapshot read(String url) {
+    private Listing read(String url) {
         RegistryAddress address = RegistryAddress.parse("--from", url);
-        return new SnapshotReader(new RegistryHttp(Duration.ofSeconds(2), Optional.empty())).read(address);
+        return new ListingReader(new RegistryHttp(Duration.ofSeconds(2), Optional.empty())).read(address);
     }
 
     private void assertTrouble(String... words) {
@@ -67,7 +69,7 @@ class SnapshotReaderTest {
     void a_registry_is_found_below_the_given_url(String given, String base) {
         server.answers(base + "apps", ListingServer.json(LISTING));
 
-        Snapshot snapshot = read(server.url(given));
+        Listing snapshot = read(server.url(given));
 
         assertThat(snapshot.base()).hasToString(server.url(base));
         assertThat(snapshot.size()).isEqualTo("2 instances of 2 applications");
@@ -106,7 +108,7 @@ class SnapshotReaderTest {
     void credentials_are_sent_as_a_header_and_never_printed() {
         answers(ListingServer.json(LISTING));
 
-        Snapshot snapshot = read("http://anna:ge%40heim@127.0.0.1:" + server.mock.port());
+        Listing snapshot = read("http://anna:ge%40heim@127.0.0.1:" + server.mock.port());
 
         assertThat(snapshot.base().toString()).doesNotContain("anna");
         server.mock.verify(getRequestedFor(urlEqualTo("/eureka/apps"))

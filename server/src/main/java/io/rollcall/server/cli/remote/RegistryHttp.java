@@ -1,4 +1,4 @@
-package io.rollcall.server.cli.migration;
+package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.tls.TrustedFile;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** HTTP client of the commands. Limits time and size, and explains errors to the user. */
 public final class RegistryHttp {
     /** Size limit of an answer as transferred. A million instances take about 60 MB with gzip. */
-    static final int MAX_BYTES = 512 << 20;
+    public static final int MAX_BYTES = 512 << 20;
 
     /** Size limit of an answer after decompression. A million instances take about 1.5 GB. */
     private static final long MAX_UNPACKED_BYTES = 4L << 30;
@@ -75,12 +75,12 @@ public final class RegistryHttp {
         }
 
         /** Returns the start of the body, to end an error message with. HTML pages are left out. */
-        String bodyExcerpt() {
+        public String bodyExcerpt() {
             String text = new String(body, StandardCharsets.UTF_8).strip();
             return text.isEmpty() || header("Content-Type").contains("html") ? "" : ": " + Excerpt.of(text, 300);
         }
 
-        InputStream unpacked() throws IOException {
+        public InputStream unpacked() throws IOException {
             InputStream raw = new ByteArrayInputStream(body);
             return switch (header("Content-Encoding")) {
                 case "", "identity" -> raw;
@@ -147,7 +147,7 @@ public final class RegistryHttp {
                 + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage());
     }
 
-    static CommandFailedException refused(RegistryAddress address, Answer answer) {
+    public static CommandFailedException refused(RegistryAddress address, Answer answer) {
         int status = answer.status();
         String why =
                 switch (status) {

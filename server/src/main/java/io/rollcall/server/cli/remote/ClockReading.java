@@ -1,8 +1,6 @@
-package io.rollcall.server.cli.doctor;
+package io.rollcall.server.cli.remote;
 
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.migration.RegistryAddress;
-import io.rollcall.server.cli.migration.RegistryHttp;
 import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -20,28 +20,28 @@ import org.jspecify.annotations.Nullable;
  * for itself: times at which it received, renewed or changed an instance, the order of the list, and whether an
  * instance is the server itself.
  */
-final class Comparison {
-    private Comparison() {}
+final class ListingComparison {
+    private ListingComparison() {}
 
-    static List<Difference> of(Snapshot first, Snapshot second) {
+    static List<InstanceDifference> of(Listing first, Listing second) {
         Map<InstanceKey, RegisteredInstance> left = byKey(first);
         Map<InstanceKey, RegisteredInstance> right = byKey(second);
         TreeSet<InstanceKey> keys = new TreeSet<>(left.keySet());
         keys.addAll(right.keySet());
-        List<Difference> differences = new ArrayList<>();
+        List<InstanceDifference> differences = new ArrayList<>();
         for (InstanceKey key : keys) {
             RegisteredInstance one = left.get(key);
             RegisteredInstance other = right.get(key);
             if (one == null || other == null) {
                 differences.add(
-                        new Difference(key.app(), key.id(), Difference.PRESENCE, presence(one), presence(other)));
+                        new InstanceDifference(key.app(), key.id(), InstanceDifference.PRESENCE, presence(one), presence(other)));
             } else if (!one.instance().equals(other.instance())
                     || one.registration().overriddenStatus()
                             != other.registration().overriddenStatus()) {
                 Map<String, String> ones = fields(one);
                 Map<String, String> others = fields(other);
                 for (String name : new TreeSet<>(differing(ones, others))) {
-                    differences.add(new Difference(key.app(), key.id(), name, ones.get(name), others.get(name)));
+                    differences.add(new InstanceDifference(key.app(), key.id(), name, ones.get(name), others.get(name)));
                 }
             }
         }
@@ -50,7 +50,7 @@ final class Comparison {
     }
 
     /** If a registry lists a key more than once, keeps the instance with the latest client timestamp. */
-    static Map<InstanceKey, RegisteredInstance> byKey(Snapshot snapshot) {
+    static Map<InstanceKey, RegisteredInstance> byKey(Listing snapshot) {
         Map<InstanceKey, RegisteredInstance> byKey = new LinkedHashMap<>();
         for (RegisteredInstance instance : snapshot.instances()) {
             byKey.merge(
@@ -117,13 +117,13 @@ final class Comparison {
         return port.number() + (port.enabled() ? "" : " (disabled)");
     }
 
-    private static void unusable(Snapshot first, Snapshot second, List<Difference> into) {
+    private static void unusable(Listing first, Listing second, List<InstanceDifference> into) {
         first.unusable().stream()
                 .filter(one -> !second.unusable().contains(one))
-                .forEach(one -> into.add(new Difference(one.app(), one.id(), "unreadable", one.reason(), null)));
+                .forEach(one -> into.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
         second.unusable().stream()
                 .filter(other -> !first.unusable().contains(other))
                 .forEach(
-                        other -> into.add(new Difference(other.app(), other.id(), "unreadable", null, other.reason())));
+                        other -> into.add(new InstanceDifference(other.app(), other.id(), "unreadable", null, other.reason())));
     }
 }
