@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("system")
     void serve_prints_four_lines_answers_and_ends_with_0_when_told_to_stop() throws Exception {
         try (TestProcess process = start("serve", "--port", "0")) {
             List<String> lines = awaitLines(process, 4);
@@ -147,6 +149,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("system")
     void serve_says_that_its_data_directory_has_persistent_entries() throws Exception {
         try (RunningNode node = new RunningNode("data-dir=" + folder)) {
             node.putJson(
@@ -162,6 +165,7 @@ class CommandLineTest {
     }
 
     @Test
+    @Tag("system")
     void demo_is_filled_says_what_to_look_at_and_ends_with_0_when_told_to_stop() throws Exception {
         try (TestProcess process = start("demo", "--port", "0", "--log.level", "warn")) {
             List<String> lines = awaitLines(process, 11);

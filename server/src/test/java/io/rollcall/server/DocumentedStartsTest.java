@@ -43,7 +43,7 @@ class DocumentedStartsTest {
     }
 
     @Test
-    void insecure_alone_lets_everybody_in_over_plain_http() {
+    void insecure_alone_admits_all_callers_over_plain_http() {
         try (RunningNode node = new RunningNode("bind=0.0.0.0", "insecure=true")) {
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "shop-1").json())
                     .expect(204);

@@ -64,7 +64,7 @@ class StartScriptTest {
     }
 
     @Test
-    void what_is_asked_of_it_goes_on_to_the_node_behind_the_jar() throws Exception {
+    void the_script_passes_its_arguments_to_the_jar() throws Exception {
         List<String> given = started("17.0.15", Map.of(), "serve", "--name", "a b");
 
         assertThat(given.subList(given.indexOf("-jar"), given.size()))
@@ -203,7 +203,7 @@ class StartScriptTest {
     }
 
     @Test
-    void init_is_told_the_path_of_the_script_or_its_name_if_the_shell_finds_it() throws Exception {
+    void init_receives_the_path_of_the_script_or_its_name_if_the_shell_finds_it() throws Exception {
         assertThat(script.toFile().setExecutable(true)).isTrue();
 
         assertThat(started("17.0.15", Map.of(), "init")).contains("-Drollcall.launcher=" + script);

@@ -26,7 +26,7 @@ final class HelpCommand implements Subcommand {
             index = "0..*",
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "The command to explain, or the word settings.")
+            description = "A command, or settings to list all settings.")
     private List<String> words = new ArrayList<>();
 
     @Override

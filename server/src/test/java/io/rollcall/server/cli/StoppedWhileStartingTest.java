@@ -7,9 +7,11 @@ import io.rollcall.testkit.TestProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that is asked to stop while it starts ends like one that runs. */
+@Tag("system")
 class StoppedWhileStartingTest {
     /** A process that is asked to stop before the node says how. */
     static final class Starting {

@@ -70,7 +70,7 @@ public final class ClusterCommand implements Subcommand {
     }
 
     private static TextTable nodes(ClusterDocument cluster) {
-        TextTable table = new TextTable("NODE", "INSTANCES", "LAST HEARD OF", "STATE");
+        TextTable table = new TextTable("NODE", "INSTANCES", "LAST CONTACT", "STATE");
         for (ClusterDocument.Node node : cluster.nodes()) {
             table.add(
                     PrintedText.of(node.name()),

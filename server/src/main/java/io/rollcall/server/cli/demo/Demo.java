@@ -122,7 +122,7 @@ public final class Demo {
                 "  As a Eureka client sees them: curl -H 'Accept: application/json' " + address + "eureka/apps",
                 "  Take one out of service:      curl -X PUT '" + address
                         + "eureka/apps/ORDERS/orders-1/status?value=OUT_OF_SERVICE'",
-                "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off: what is held, and why: curl " + address
+                "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off. See the held instances: curl " + address
                         + "api/v1/protection",
                 "Ctrl-C ends it.");
     }

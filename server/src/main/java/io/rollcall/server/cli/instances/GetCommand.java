@@ -69,7 +69,7 @@ public final class GetCommand implements Subcommand {
 
     private static String lease(InstanceFacts facts) {
         if (facts.listed().isPersistent()) {
-            return "none: a persistent entry stays until somebody removes it";
+            return "none: a persistent entry stays until it is cancelled";
         }
         if (facts.vouchedBy().isPresent() && !facts.listed().held()) {
             return "kept by node " + facts.vouchedBy().get() + ", which listed it "

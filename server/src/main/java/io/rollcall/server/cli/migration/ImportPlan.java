@@ -53,7 +53,8 @@ record ImportPlan(
         } else if (DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.OLDER_409) {
             left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
         } else {
-            Set<String> names = ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(instance));
+            Set<String> names =
+                    ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(instance));
             if (names.isEmpty()) {
                 same.add(instance);
             } else {

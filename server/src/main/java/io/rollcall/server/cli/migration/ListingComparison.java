@@ -33,15 +33,16 @@ final class ListingComparison {
             RegisteredInstance one = left.get(key);
             RegisteredInstance other = right.get(key);
             if (one == null || other == null) {
-                differences.add(
-                        new InstanceDifference(key.app(), key.id(), InstanceDifference.PRESENCE, presence(one), presence(other)));
+                differences.add(new InstanceDifference(
+                        key.app(), key.id(), InstanceDifference.PRESENCE, presence(one), presence(other)));
             } else if (!one.instance().equals(other.instance())
                     || one.registration().overriddenStatus()
                             != other.registration().overriddenStatus()) {
                 Map<String, String> ones = fields(one);
                 Map<String, String> others = fields(other);
                 for (String name : new TreeSet<>(differing(ones, others))) {
-                    differences.add(new InstanceDifference(key.app(), key.id(), name, ones.get(name), others.get(name)));
+                    differences.add(
+                            new InstanceDifference(key.app(), key.id(), name, ones.get(name), others.get(name)));
                 }
             }
         }
@@ -120,10 +121,11 @@ final class ListingComparison {
     private static void unusable(Listing first, Listing second, List<InstanceDifference> into) {
         first.unusable().stream()
                 .filter(one -> !second.unusable().contains(one))
-                .forEach(one -> into.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
+                .forEach(
+                        one -> into.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
         second.unusable().stream()
                 .filter(other -> !first.unusable().contains(other))
-                .forEach(
-                        other -> into.add(new InstanceDifference(other.app(), other.id(), "unreadable", null, other.reason())));
+                .forEach(other ->
+                        into.add(new InstanceDifference(other.app(), other.id(), "unreadable", null, other.reason())));
     }
 }

@@ -68,9 +68,8 @@ final class RegistrationSender {
             return refused;
         } catch (CommandFailedException trouble) {
             inFlight.forEach(this::countIfAccepted);
-            throw new CommandFailedException(
-                    trouble.getMessage() + ". Before that " + accepted + " of " + instances.size()
-                            + " had come over; what is there already is left as it is when this is run again");
+            throw new CommandFailedException(trouble.getMessage() + ". Before that " + accepted + " of "
+                    + instances.size() + " were imported; the same command continues there");
         }
     }
 

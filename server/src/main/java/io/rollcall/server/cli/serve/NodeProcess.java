@@ -115,6 +115,6 @@ public final class NodeProcess {
         }
         String node =
                 config.get(Keys.PEERS).isEmpty() ? "One node" : "Node " + config.get(Keys.NAME) + " of a cluster,";
-        return node + " in development mode: only this machine can reach it, and nobody is asked who they are.";
+        return node + " in development mode: only this machine can reach it, and callers need no login.";
     }
 }

@@ -86,7 +86,8 @@ public final class InitCommand implements Subcommand {
         instructions.afterAddition(addition).forEach(console.out()::println);
     }
 
-    private static void renew(CertificateRenewal renewal, Instructions instructions, Console console) throws IOException {
+    private static void renew(CertificateRenewal renewal, Instructions instructions, Console console)
+            throws IOException {
         RenewalFolders renewals = new RenewalFolders(renewal.folder());
         Path target = renewals.next(LocalDate.ofInstant(console.wall().instant(), ZoneId.systemDefault()));
         try (NewFolder made = newFolder(target)) {

@@ -79,7 +79,7 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
         }
         List<PastEvent> past = past();
         if (!past.isEmpty()) {
-            out.println("What came and went lately:");
+            out.println("Recent changes:");
             past.forEach(event -> out.println("- " + event.lineWithId()));
             out.println("All about one instance: rollcall why " + PrintedText.argument(app) + " ID");
         }

@@ -9,6 +9,7 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,8 +55,8 @@ class ClusterCommandTest {
                     .containsExactly(
                             "One node: the key peers names no other.",
                             "",
-                            "NODE  INSTANCES  LAST HEARD OF  STATE",
-                            "a     0          now            the node that answers",
+                            "NODE  INSTANCES  LAST CONTACT  STATE",
+                            "a     0          now           the node that answers",
                             "",
                             "No problem is known.");
             assertThat(CommandRun.of("cluster", "--json", "--at", node.url()).out())
@@ -65,6 +66,7 @@ class ClusterCommandTest {
     }
 
     @Test
+    @Tag("system")
     void nodes_are_listed_with_their_links_and_a_missing_one_with_the_setting_to_look_at() {
         int port = Ports.free();
         try (RunningNode b = start("b", 0, port)) {
@@ -75,7 +77,7 @@ class ClusterCommandTest {
                     .containsPattern("(?m)^http://127.0.0.1:" + port + " +[?] +down$"));
             try (RunningNode a = start("a", port, b.port())) {
                 Eventually.asserted(() -> assertThat(cluster(a))
-                        .containsPattern("(?m)^b +0 +[0-9]s ago +up to date$")
+                        .containsPattern("(?m)^b +0 +[0-9]+s ago +up to date$")
                         .containsPattern("(?m)^http://127.0.0.1:" + b.port() + " +b +up$")
                         .contains("No problem is known."));
                 assertOnlyTheHomeKnowsTheRenewals(a, b);

@@ -1,19 +1,19 @@
 package io.rollcall.server.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.Main;
 import io.rollcall.server.cli.doctor.NodeReports;
 import io.rollcall.server.node.RunningNode;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RaftStatusTest {
@@ -71,10 +71,10 @@ class RaftStatusTest {
     }
 
     @Test
+    @Tag("system")
     void only_a_terminal_gets_text_and_not_if_it_asks_for_json() {
-        assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/script")) && Files.exists(Path.of("/proc")),
-                "needs script of Linux");
+        Needs.file(Path.of("/proc"), "run this test on Linux");
+        Needs.program("script", "apt-get install bsdutils");
         try (RunningNode node = new RunningNode("name=a")) {
             String status = "'%s' -XX:TieredStopAtLevel=1 %s raft status --at %s"
                     .formatted(TestProcess.javaHome("java"), Main.class.getName(), node.url());

@@ -24,7 +24,7 @@ class FileCheckTest {
     }
 
     @Test
-    void a_secret_that_everybody_can_read_is_found() throws IOException {
+    void a_world_readable_secret_is_found() throws IOException {
         Path file = secret("rw-r--r--");
         assertProblem(
                 new FileCheck(config("cluster-secret-file=" + file)),

@@ -13,6 +13,7 @@ import io.rollcall.server.node.RunningNode;
 import io.rollcall.testkit.Instances;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DrainCommandTest {
@@ -72,6 +73,7 @@ class DrainCommandTest {
     }
 
     @Test
+    @Tag("system")
     void a_client_that_does_not_learn_of_it_ends_the_command_with_1() {
         mock.stubFor(post(anyUrl()).willReturn(okJson(BEHIND).withFixedDelay(600)));
 

@@ -34,7 +34,7 @@ class GetCommandTest {
     }
 
     @Test
-    void an_override_is_told_apart_from_what_the_instance_says() throws IOException {
+    void an_override_and_the_registered_status_are_both_shown() throws IOException {
         try (RunningNode node = new RunningNode()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
             node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")

@@ -46,7 +46,7 @@ class ListCommandTest {
 
             CommandRun listed = CommandRun.of("ls", "bob's \"Shop\"", "--at", node.serviceUrl());
 
-            assertThat(listed.out().lines().map(line -> line.replaceAll("[0-9]s ago", "0s ago")))
+            assertThat(listed.out().lines().map(line -> line.replaceAll("[0-9]+s ago", "0s ago")))
                     .containsExactly(
                             "INSTANCE  STATUS    ADDRESS        RENEWED", "s 1%2F    starting  10.0.0.1:8080  0s ago");
         }

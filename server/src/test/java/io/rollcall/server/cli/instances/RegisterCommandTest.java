@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class RegisterCommandTest {
     }
 
     @Test
+    @Tag("system")
     void an_instance_is_registered_until_the_command_is_stopped() {
         AccessList access = new AccessList(folder).add("shop", "register=SHOP").add("other", "register=OTHER");
         try (RunningNode node = new RunningNode("access.file=" + access.path())) {
@@ -69,6 +71,7 @@ class RegisterCommandTest {
 
     /** The program is a node, which answers at its port and ends with exit code 0 when it gets a signal. */
     @Test
+    @Tag("system")
     void a_program_is_registered_once_its_port_answers_and_gets_the_signal() {
         int port = Ports.free();
         try (RunningNode node = new RunningNode()) {
@@ -95,6 +98,7 @@ class RegisterCommandTest {
     }
 
     @Test
+    @Tag("system")
     void the_instance_is_cancelled_when_the_program_ends_and_its_exit_code_is_passed_on() throws IOException {
         Path end = folder.resolve("end");
         try (RunningNode node = new RunningNode()) {
@@ -110,6 +114,7 @@ class RegisterCommandTest {
     }
 
     @Test
+    @Tag("system")
     void a_program_starts_without_its_registry() {
         String closed = "http://127.0.0.1:" + Ports.free();
         try (TestProcess command = register(closed, 8_000, "--now", "--", "sh", "-c", "echo started; exit 3")) {

@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class WatchCommandTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Instance SHOP = Instances.up("SHOP", "s-1");

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands connect to their node directly, even in a JVM with a configured proxy. */
+@Tag("system")
 class CommandsOnTheNetworkTest {
     private final WireMockServer proxy = new WireMockServer(0);
 

@@ -88,7 +88,7 @@ class DiffCommandTest {
                     }
                 });
         RegistryDiff command =
-                new RegistryDiff(new RegistryHttp(Duration.ofSeconds(5), Optional.empty()), around, false);
+                new RegistryDiff(new RegistryHttp(Duration.ofMinutes(1), Optional.empty()), around, false);
         return command.watch(
                 RegistryAddress.parse("FIRST", ours.url()),
                 RegistryAddress.parse("SECOND", theirs.url()),

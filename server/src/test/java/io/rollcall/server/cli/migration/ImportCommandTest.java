@@ -157,7 +157,7 @@ class ImportCommandTest {
     void a_dry_run_without_a_target_reads_only_the_source() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun run = CommandRun.of("import", "--from", old.url(), "--dry-run");
+        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run");
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
@@ -174,7 +174,7 @@ class ImportCommandTest {
                         shown(instance("ORDERS", "fine")))
                 .replaceFirst("(p70000.*?)8080", "$170000"));
 
-        CommandRun dry = CommandRun.of("import", "--from", old.url(), "--dry-run");
+        CommandRun dry = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run");
         CommandRun run = bring();
 
         assertThat(dry.code()).isEqualTo(1);
@@ -195,12 +195,12 @@ class ImportCommandTest {
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));
 
-            CommandRun run = CommandRun.of("import", "--from", old.url(), "--to", small.url());
+            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url());
 
             assertThat(run.code()).isEqualTo(2);
             assertThat(run.err())
                     .contains("rollcall: " + small.url() + "/ cannot answer now (503)")
-                    .containsPattern("\\d+ of 50 had come over")
+                    .containsPattern("\\d+ of 50 were imported")
                     .hasLineCount(1);
         }
     }
@@ -220,7 +220,7 @@ class ImportCommandTest {
                 .whenScenarioStateIs("ready")
                 .willReturn(aResponse().withStatus(204)));
 
-        CommandRun run = CommandRun.of("import", "--from", old.url("/source/"), "--to", old.url());
+        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url("/source/"), "--to", old.url());
 
         old.mock.verify(2, postRequestedFor(urlEqualTo("/eureka/apps/ORDERS")));
         // This target accepts the registration but does not list the instance.
@@ -234,12 +234,12 @@ class ImportCommandTest {
         old.answers("/source/eureka/apps", ListingServer.json(Listings.json(shown(instance("ORDERS", "o")))));
         old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(401)));
 
-        CommandRun run = CommandRun.of(
+        CommandRun run = CommandRun.withoutPauses(
                 "import", "--from", old.url("/source/"), "--to", "http://anna:geheim@127.0.0.1:" + old.mock.port());
 
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
-                .contains("does not take this name and password (401)", "0 of 1 had come over")
+                .contains("does not take this name and password (401)", "0 of 1 were imported")
                 .doesNotContain("geheim");
         old.mock.verify(1, postRequestedFor(anyUrl()).withHeader("Authorization", equalTo("Basic YW5uYTpnZWhlaW0=")));
     }
@@ -248,9 +248,9 @@ class ImportCommandTest {
     void an_unreachable_registry_gives_exit_code_2_and_one_line() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun from = CommandRun.of("import", "--from", "http://127.0.0.1:1/", "--to", node.url());
-        CommandRun to = CommandRun.of("import", "--from", old.url(), "--to", "http://127.0.0.1:1/");
-        CommandRun none = CommandRun.of("import");
+        CommandRun from = CommandRun.withoutPauses("import", "--from", "http://127.0.0.1:1/", "--to", node.url());
+        CommandRun to = CommandRun.withoutPauses("import", "--from", old.url(), "--to", "http://127.0.0.1:1/");
+        CommandRun none = CommandRun.withoutPauses("import");
 
         for (CommandRun run : List.of(from, to)) {
             assertThat(run.code()).isEqualTo(2);

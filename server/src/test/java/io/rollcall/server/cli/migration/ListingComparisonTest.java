@@ -116,8 +116,8 @@ class ListingComparisonTest {
         String broken = Listings.json(up("ORDERS", "bad"), up("ORDERS", "good")).replaceFirst("8080", "70000");
 
         assertThat(ListingComparison.of(snapshot(broken), snapshot(up("ORDERS", "good"))))
-                .containsExactly(
-                        new InstanceDifference("ORDERS", "bad", "unreadable", "port 70000 is out of range 0 to 65535", null));
+                .containsExactly(new InstanceDifference(
+                        "ORDERS", "bad", "unreadable", "port 70000 is out of range 0 to 65535", null));
         assertThat(ListingComparison.of(snapshot(broken), snapshot(broken))).isEmpty();
     }
 }

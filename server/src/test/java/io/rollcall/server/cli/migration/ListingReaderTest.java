@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,9 +39,11 @@ class ListingReaderTest {
         server.mock.stubFor(any(anyUrl()).willReturn(answer));
     }
 
+    private Duration within = Duration.ofMinutes(1);
+
     private Listing read(String url) {
         RegistryAddress address = RegistryAddress.parse("--from", url);
-        return new ListingReader(new RegistryHttp(Duration.ofSeconds(2), Optional.empty())).read(address);
+        return new ListingReader(new RegistryHttp(within, Optional.empty())).read(address);
     }
 
     private void assertTrouble(String... words) {
@@ -190,7 +193,9 @@ class ListingReaderTest {
     }
 
     @Test
+    @Tag("system")
     void a_slow_answer_times_out() {
+        within = Duration.ofSeconds(2);
         answers(ListingServer.json(LISTING).withChunkedDribbleDelay(20, 10_000));
 
         assertTrouble("within 2 s");

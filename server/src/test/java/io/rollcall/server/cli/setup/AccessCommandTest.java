@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class AccessCommandTest {
     }
 
     @Test
+    @Tag("system")
     void a_password_is_read_from_the_standard_input() throws IOException {
         Path chosen = Files.writeString(folder.resolve("chosen"), "caf\u00e9 noir\r\n");
 
@@ -106,6 +108,7 @@ class AccessCommandTest {
 
     @Test
     @SuppressWarnings("try") // The lock ends before the second command does.
+    @Tag("system")
     void two_commands_at_the_same_time_both_change_the_file() throws IOException {
         try (UpdateLock first = UpdateLock.of(file(), () -> {});
                 TestProcess second =

@@ -27,12 +27,14 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
 class InitCommandTest {
     /** What one run for a cluster has written. */
     private static Path cluster = Path.of(".");
@@ -190,7 +192,7 @@ class InitCommandTest {
     }
 
     @Test
-    void without_the_folders_of_the_other_nodes_the_operator_is_told_what_to_copy() throws IOException {
+    void without_the_folders_of_the_other_nodes_the_output_lists_the_files_to_copy() throws IOException {
         Path own = copyOfCluster();
         for (String node : List.of("a", "b", "c")) {
             Files.delete(own.resolve(node + "/cluster-secret"));

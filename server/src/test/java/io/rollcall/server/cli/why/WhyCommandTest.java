@@ -39,7 +39,7 @@ class WhyCommandTest {
     }
 
     @Test
-    void an_instance_that_an_operator_took_out_and_removed_is_explained_with_what_to_do_next() {
+    void an_override_and_a_cancel_are_explained_with_the_next_step() {
         try (RunningNode node = new RunningNode("name=a")) {
             node.register(Instances.registered(Instances.up("SHOP", "Bob's")));
             CommandRun.of("override", "shop", "Bob's", "out-of-service", "--at", node.url());
@@ -84,7 +84,7 @@ class WhyCommandTest {
                     .containsExactly(
                             "SHOP at node a now:",
                             "- Instances: 1 listed, 0 of them up.",
-                            "What came and went lately:",
+                            "Recent changes:",
                             "- TIME at a: s-1 registered",
                             "- TIME at a: s-2 registered",
                             "- TIME at a: s-2 was cancelled, by 127.0.0.1",

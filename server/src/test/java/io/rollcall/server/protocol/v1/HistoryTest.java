@@ -33,7 +33,7 @@ class HistoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void an_instance_that_is_gone_tells_who_did_what_to_those_who_may_know(boolean withLane) {
+    void the_history_of_a_removed_instance_shows_authors_only_to_operators(boolean withLane) {
         AccessList access = new AccessList(folder)
                 .add("shop", "register=SHOP")
                 .add("ops", "operate")
@@ -117,7 +117,7 @@ class HistoryTest {
     }
 
     @Test
-    void a_persistent_entry_tells_who_wrote_it_and_what_its_health_check_found() {
+    void the_history_of_a_persistent_entry_has_its_authors_and_health_results() {
         try (SteeredNode node = new SteeredNode()) {
             var key = node.persist(SteeredNode.instance("SHOP", "s-1"));
             node.replica.note(key, InstanceStatus.DOWN);

@@ -104,7 +104,7 @@ public record Diagnosis(String cause, String next) {
                     case "CANCELLED" ->
                         "It is listed again when its client registers. A client that ends cancels its instance.";
                     case "REFUSED" ->
-                        "Raise limits.instances at every node, or find out who registers so many: rollcall ls";
+                        "Raise limits.instances at every node, or find the application with too many instances: rollcall ls";
                     case "HIDDEN", "ORPHANED" ->
                         "See which node is gone: rollcall cluster. Give its client the URLs of several nodes.";
                     default -> PROCESS_STOPPED;

@@ -26,7 +26,7 @@ public final class InstanceStory {
         List<String> story = new ArrayList<>();
         String registered = "registered " + Words.time(Duration.between(facts.registeredAt(), now)) + " ago";
         if (facts.listed().isPersistent()) {
-            story.add("It is a persistent entry, " + registered + ". It stays until somebody removes it.");
+            story.add("It is a persistent entry, " + registered + ". It stays until it is cancelled.");
             facts.check().ifPresent(says -> story.add("The registry's health check says: " + says + "."));
         } else if (facts.listed().held()) {
             story.add("It has not renewed for " + Words.time(facts.listed().sinceRenewal())
