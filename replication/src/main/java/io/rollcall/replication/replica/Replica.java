@@ -212,18 +212,25 @@ public final class Replica {
 
     /** Encodes an instance without the lock, and returns the rest of {@link #register} for {@link #onBehalfOf}. */
     public Supplier<RequestOutcome> prepareRegistration(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, admission);
+        return prepare(incoming, origin, admission, false);
+    }
+
+    /** The same for a registration that may move its instance between UP and OUT_OF_SERVICE. */
+    public Supplier<RequestOutcome> prepareRegistrationWithStatus(RegisteredInstance incoming, RequestOrigin origin) {
+        return prepare(incoming, origin, admission, true);
     }
 
     /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
     public RequestOutcome registerReleased(RegisteredInstance released) {
-        return prepare(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED).get();
+        return prepare(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED, false)
+                .get();
     }
 
-    private Supplier<RequestOutcome> prepare(RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits) {
+    private Supplier<RequestOutcome> prepare(
+            RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits, boolean setsStatus) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return () -> process(() -> clients.register(arriving, incoming, origin, limits));
+        return () -> process(() -> clients.register(arriving, incoming, origin, limits, setsStatus));
     }
 
     /**

@@ -9,6 +9,7 @@ import io.rollcall.server.protocol.consul.ConsulFeature;
 import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.protocol.eureka.EurekaFeature;
 import io.rollcall.server.protocol.metrics.MetricsFeature;
+import io.rollcall.server.protocol.nacos.NacosFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.protocol.v1.NativeApiFeature;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ public final class Features {
             new NativeApiFeature(),
             new DnsFeature(),
             new ConsulFeature(),
+            new NacosFeature(),
             // Further protocols go here.
             new MetricsFeature());
 

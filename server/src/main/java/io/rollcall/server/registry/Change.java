@@ -20,8 +20,16 @@ public sealed interface Change {
 
     InstanceKey key();
 
-    /** Registers an instance. Without a mode, the {@link ConsistencyRules} decide. */
-    record Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition) implements Change {
+    /**
+     * Registers an instance. Without a mode, the {@link ConsistencyRules} decide.
+     *
+     * @param setsStatus whether it may move a known instance between UP and OUT_OF_SERVICE, which Eureka's rules forbid
+     */
+    record Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition, boolean setsStatus)
+            implements Change {
+        public Register(RegisteredInstance incoming, @Nullable Mode mode, Precondition precondition) {
+            this(incoming, mode, precondition, false);
+        }
 
         public Register(RegisteredInstance incoming, @Nullable Mode mode) {
             this(incoming, mode, Precondition.NONE);
@@ -29,6 +37,11 @@ public sealed interface Change {
 
         public Register(Instance instance, @Nullable Mode mode) {
             this(new RegisteredInstance(instance, Registration.NONE), mode);
+        }
+
+        /** The same for a client that takes itself out of service by registering. An operator's override still wins. */
+        public Register settingStatus() {
+            return new Register(incoming, mode, precondition, true);
         }
 
         @Override

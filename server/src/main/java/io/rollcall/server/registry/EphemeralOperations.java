@@ -39,7 +39,9 @@ record EphemeralOperations(Replica replica) {
                     : new RegisteredInstance(
                             ConsistencyRules.ephemeral(register.incoming().instance()),
                             register.incoming().registration());
-            return replica.prepareRegistration(incoming, origin);
+            return register.setsStatus()
+                    ? replica.prepareRegistrationWithStatus(incoming, origin)
+                    : replica.prepareRegistration(incoming, origin);
         } else if (change instanceof Change.Cancel cancel) {
             return () -> replica.cancel(cancel.key(), origin);
         } else if (change instanceof Change.SetStatus set) {

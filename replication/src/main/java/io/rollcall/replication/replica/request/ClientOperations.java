@@ -40,8 +40,13 @@ public record ClientOperations(
         Renewals renewals,
         ClientChangeNotifier notifier,
         IgnoredAddresses ignoredAddresses) {
+    /** With {@code setsStatus}, the new status counts even where {@link StatusRules} would keep the old one. */
     public RequestOutcome register(
-            EncodedInstance arriving, RegisteredInstance incoming, RequestOrigin origin, GrowthLimits admission) {
+            EncodedInstance arriving,
+            RegisteredInstance incoming,
+            RequestOrigin origin,
+            GrowthLimits admission,
+            boolean setsStatus) {
         InstanceKey key = incoming.key();
         LiveInstance before = state.live().get(key);
         InstanceRecord held = state.table().instance(key);
@@ -59,7 +64,7 @@ public record ClientOperations(
             if (before == null) {
                 endOverrideAfterEviction(key, held);
             }
-            update(arriving, dirty, incoming, before, held, origin);
+            update(arriving, dirty, incoming, before, held, origin, setsStatus);
         }
         notifier.changed(ClientChange.Kind.REGISTERED, state.live().require(key), origin);
         return RequestOutcome.DONE;
@@ -107,13 +112,17 @@ public record ClientOperations(
             RegisteredInstance incoming,
             @Nullable LiveInstance before,
             @Nullable InstanceRecord held,
-            RequestOrigin origin) {
+            RequestOrigin origin,
+            boolean setsStatus) {
         InstanceKey key = incoming.key();
         InstanceStatus override = state.table().overrideStatus(key);
         InstanceStatus claimed = incoming.registration().overriddenStatus();
         boolean claims = override == null && claimed != InstanceStatus.UNKNOWN;
         EncodedInstance encoded = arriving.withStatus(StatusRules.registered(
-                arriving.status(), claims ? claimed : override, before == null ? null : before.status(), origin));
+                arriving.status(),
+                claims ? claimed : override,
+                before == null || setsStatus ? null : before.status(),
+                origin));
         if (before != null
                 && held != null
                 && !claims

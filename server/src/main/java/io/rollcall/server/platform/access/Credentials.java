@@ -2,6 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.loop.Loop;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,11 @@ public final class Credentials {
 
     boolean isReserved(String app, Identity caller) {
         return known.isReserved(app, caller);
+    }
+
+    /** The lines that the access file has for a name now. */
+    public List<AccessFile.Entry> lines(String name) {
+        return known.lines(name);
     }
 
     /** Whether the access file still has the name and secret of a line. */

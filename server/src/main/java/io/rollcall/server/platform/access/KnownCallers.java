@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownCallers {
     private final Map<Secret, AccessFile.Entry> generated = new HashMap<>();
     private final Map<String, List<AccessFile.Entry>> chosen = new HashMap<>();
-    private final Set<String> names = new HashSet<>();
+    private final Map<String, List<AccessFile.Entry>> byName = new HashMap<>();
 
     private final Set<Identity> identities = new HashSet<>();
 
@@ -28,6 +28,8 @@ final class KnownCallers {
     KnownCallers(AccessFile file) {
         for (AccessFile.Entry entry : file.entries()) {
             add(entry.identity());
+            byName.computeIfAbsent(entry.identity().name(), unused -> new ArrayList<>())
+                    .add(entry);
             if (entry.secret() instanceof GeneratedSecret) {
                 generated.put(entry.secret(), entry);
             } else {
@@ -38,12 +40,16 @@ final class KnownCallers {
     }
 
     private void add(Identity identity) {
-        names.add(identity.name());
+
         identities.add(identity);
     }
 
     boolean hasName(String name) {
-        return names.contains(name);
+        return byName.containsKey(name);
+    }
+
+    List<AccessFile.Entry> lines(String name) {
+        return List.copyOf(byName.getOrDefault(name, List.of()));
     }
 
     /** Whether a name other than the caller's has a pattern for an application, other than one that matches all. */

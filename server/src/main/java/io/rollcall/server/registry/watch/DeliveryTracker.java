@@ -6,11 +6,13 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.wire.PeerAnswer.Watching;
 import io.rollcall.replication.wire.PeerRequest.DeliveryQuery;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -32,6 +34,7 @@ public final class DeliveryTracker {
     private final Others others;
     private final Loop loop;
     private final AtomicLong numbers;
+    private final List<Audience> audiences = new CopyOnWriteArrayList<>();
     /** Running and finished checks by the number of their query. */
     private final Cache<Long, CompletableFuture<DeliveryCheck.Result>> checks = Caffeine.newBuilder()
             .expireAfterWrite(CHECK_TIMEOUT.multipliedBy(2))
@@ -86,16 +89,33 @@ public final class DeliveryTracker {
         });
     }
 
+    /** Makes later checks wait for the subscribers of another protocol too. */
+    public void include(Audience audience) {
+        audiences.add(audience);
+    }
+
+    private CompletableFuture<DeliveryCheck.Result> whenDelivered() {
+        CompletableFuture<DeliveryCheck.Result> all = hub.whenDelivered(CHECK_TIMEOUT);
+        for (Audience audience : audiences) {
+            all = all.thenCombine(
+                    audience.whenDelivered(CHECK_TIMEOUT),
+                    (sum, more) ->
+                            new DeliveryCheck.Result(sum.watchers() + more.watchers(), sum.behind() + more.behind()));
+        }
+        return all;
+    }
+
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
         Pollers.Polling polling = hub.pollers().count();
         CompletableFuture<DeliveryCheck.Result> check =
                 source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                        ? checks.get(query.number(), unused -> hub.whenDelivered(CHECK_TIMEOUT))
+                        ? checks.get(query.number(), unused -> whenDelivered())
                         : checks.getIfPresent(query.number());
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;
-        int behind = hub.watchers();
+        int behind =
+                hub.watchers() + audiences.stream().mapToInt(Audience::watchers).sum();
         if (check != null) {
             DeliveryCheck.Result result = check.getNow(null);
             state = result == null || result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;

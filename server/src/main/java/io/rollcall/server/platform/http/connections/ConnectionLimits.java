@@ -43,26 +43,36 @@ final class ConnectionLimits extends BaseFilter {
             return context.getStopAction();
         }
         InetAddress address = client.getAddress();
+        if (!tryOpen(address)) {
+            connection.terminateSilently();
+            return context.getStopAction();
+        }
+        CloseListener<Closeable, CloseType> leave = (closed, type) -> closed(address);
+        connection.addCloseListener(leave);
+        return context.getInvokeAction();
+    }
+
+    boolean tryOpen(InetAddress address) {
         int all = open.incrementAndGet();
         int same = byAddress.merge(address, 1, Integer::sum);
-        CloseListener<Closeable, CloseType> leave = (closed, type) -> {
-            open.decrementAndGet();
-            byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
-        };
-        connection.addCloseListener(leave);
         if (all <= most && same <= mostPerAddress) {
-            return context.getInvokeAction();
+            return true;
         }
+        closed(address);
         refused.increment();
+        limitHits.count(all > most ? Keys.LIMIT_CONNECTIONS : Keys.LIMIT_CONNECTIONS_PER_ADDRESS);
         log.warn(
                 "a connection of {} was closed: {}",
                 address.getHostAddress(),
                 all > most
                         ? "all clients together have " + most + " connections (limits.connections)"
                         : "it has " + mostPerAddress + " connections (limits.connections-per-address)");
-        connection.terminateSilently();
-        limitHits.count(all > most ? Keys.LIMIT_CONNECTIONS : Keys.LIMIT_CONNECTIONS_PER_ADDRESS);
-        return context.getStopAction();
+        return false;
+    }
+
+    void closed(InetAddress address) {
+        open.decrementAndGet();
+        byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
     }
 
     long limitHits(Key<?> limit) {

@@ -5,10 +5,12 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
+import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLEngine;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.memory.HeapMemoryManager;
@@ -44,6 +46,20 @@ public final class Connections {
             chain.add(network + 1, new ConnectionBudget(budget, nanos));
             chain.add(network + 1, limits);
         });
+    }
+
+    /** Counts a connection of a port without these filters. After true, the caller must call {@link #closed}. */
+    public boolean tryOpen(InetAddress address) {
+        return limits.tryOpen(address);
+    }
+
+    public void closed(InetAddress address) {
+        limits.closed(address);
+    }
+
+    /** Creates the TLS engine for such a connection, with the node's certificate and ciphers. Needs {@link #hasTls}. */
+    public SSLEngine newTlsEngine() {
+        return tls.orElseThrow().getServerSSLEngineConfigurator().createSSLEngine();
     }
 
     public boolean hasTls() {

@@ -14,6 +14,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.view.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -103,12 +104,8 @@ public final class InstanceMapping {
         return (Integer.parseInt(millis.strip()) + 999) / 1_000;
     }
 
-    /**
-     * The instance as Nacos clients see it. Empty if its address is neither an IP address nor a host name.
-     *
-     * @param from with its effective status
-     */
-    public static Optional<NacosInstance> toNacos(Instance from, boolean ephemeral) {
+    /** The instance as Nacos clients see it. Empty if its address is neither an IP address nor a host name. */
+    public static Optional<NacosInstance> toNacos(Endpoint from) {
         Map<String, String> metadata = unreserved(from.metadata());
         boolean isSecure = !from.port().enabled() && from.securePort().enabled();
         if (isSecure) {
@@ -117,13 +114,13 @@ public final class InstanceMapping {
         String cluster = from.metadata().getOrDefault(CLUSTER, "");
         try {
             return Optional.of(new NacosInstance(
-                    from.ipAddr(),
+                    from.address(),
                     (isSecure ? from.securePort() : from.port()).number(),
                     NacosInstance.isCluster(cluster) ? cluster : "",
                     weight(from.metadata().get(WEIGHT)),
                     from.status() == InstanceStatus.UP,
                     from.status() != InstanceStatus.OUT_OF_SERVICE,
-                    ephemeral,
+                    from.ephemeral(),
                     metadata));
         } catch (InvalidInstanceException noAddress) {
             return Optional.empty();

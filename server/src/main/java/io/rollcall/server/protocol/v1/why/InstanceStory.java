@@ -39,6 +39,16 @@ public final class InstanceStory {
                     + Words.time(facts.listed().sinceRenewal()) + " ago. Without another renewal, it expires in "
                     + Words.time(facts.listed().leaseLeft()) + ".");
         }
+        if (facts.document()
+                .instance()
+                .at("/metadata/rollcall.protocol")
+                .asText()
+                .equals("nacos")) {
+            story.add("A Nacos client registered it."
+                    + (facts.listed().isPersistent()
+                            ? ""
+                            : " Its beats renew the lease, or a node does while the client's gRPC connection lives."));
+        }
         if (facts.listed().onlyThroughEureka()) {
             story.add("It renews at a Eureka server, which passes the renewals on.");
         }

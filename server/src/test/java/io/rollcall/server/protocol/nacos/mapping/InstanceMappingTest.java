@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -11,7 +12,11 @@ import io.rollcall.client.model.Labels;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Json;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.Endpoint;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -34,7 +39,26 @@ class InstanceMappingTest {
     }
 
     private static NacosInstance seen(Instance instance) {
-        return InstanceMapping.toNacos(instance, true).orElseThrow();
+        Lease lease = Lease.permanent(instance.key(), 0, 0);
+        Endpoint shown = Endpoint.of(new LiveInstance(
+                instance.key(),
+                EncodedInstance.of(instance),
+                instance.status(),
+                InstanceStatus.UNKNOWN,
+                lease,
+                0,
+                ActionType.ADDED));
+        NacosInstance seen = InstanceMapping.toNacos(shown).orElseThrow();
+        assertThat(seen.ephemeral()).as("an entry without a lease").isFalse();
+        return new NacosInstance(
+                seen.ip(),
+                seen.port(),
+                seen.cluster(),
+                seen.weight(),
+                seen.healthy(),
+                seen.enabled(),
+                true,
+                seen.metadata());
     }
 
     @ParameterizedTest

@@ -1,0 +1,70 @@
+package io.rollcall.server.protocol.nacos;
+
+import io.rollcall.client.model.Port;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.Finding;
+import io.rollcall.server.protocol.NodeContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The naming service of Nacos. A node without {@code nacos.port} loads no other class of this package. */
+public final class NacosFeature implements Feature {
+    public static final Key<Optional<Integer>> PORT = Key.optionalPort(
+            "nacos.port",
+            "Port for Nacos clients, usually 8848; gRPC listens 1000 above it. None by default. See docs/nacos.md.");
+
+    /** Clients add this to the port that they are configured with. */
+    static final int GRPC_OFFSET = 1_000;
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(PORT);
+    }
+
+    @Override
+    public boolean isOn(Config config) {
+        return config.get(PORT).isPresent();
+    }
+
+    @Override
+    public void validate(Config config) {
+        int port = config.get(PORT).orElseThrow();
+        int main = config.get(Keys.PORT);
+        if (port + GRPC_OFFSET > Port.GREATEST) {
+            throw new InvalidConfigException("nacos.port: gRPC needs the port 1000 above " + port
+                    + ", which does not exist; use up to " + (Port.GREATEST - GRPC_OFFSET));
+        }
+        if (port != 0 && (main == port || main == port + GRPC_OFFSET)) {
+            throw new InvalidConfigException("nacos.port: Nacos needs the ports " + port + " and "
+                    + (port + GRPC_OFFSET) + ", but port is " + main + "; change one of the two keys");
+        }
+    }
+
+    @Override
+    public List<OwnPort> ports(Config config) {
+        int port = config.get(PORT).orElseThrow();
+        return IntStream.of(port, port == 0 ? 0 : port + GRPC_OFFSET)
+                .distinct()
+                .mapToObj(number -> new OwnPort(config.get(Keys.BIND), PORT, number, OwnPort.Transport.TCP))
+                .toList();
+    }
+
+    @Override
+    public List<Finding> examine(Config config) {
+        return config.get(Keys.TLS_KEY_FILE).isPresent() && config.get(Keys.TLS_REQUIRED)
+                ? List.of(
+                        Finding.note("Nacos clients need TLS for both HTTP and gRPC, which are separate settings of the"
+                                + " client; see docs/nacos.md"))
+                : List.of();
+    }
+
+    @Override
+    public Part open(NodeContext node) {
+        return NacosPart.open(node);
+    }
+}

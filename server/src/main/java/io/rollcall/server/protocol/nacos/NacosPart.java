@@ -1,0 +1,185 @@
+package io.rollcall.server.protocol.nacos;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.HttpServer;
+import io.rollcall.server.platform.measurement.Metric;
+import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.ProblemMapper;
+import io.rollcall.server.protocol.nacos.grpc.GrpcPort;
+import io.rollcall.server.protocol.nacos.grpc.GrpcRequests;
+import io.rollcall.server.protocol.nacos.grpc.Sessions;
+import io.rollcall.server.protocol.nacos.http.LoginResource;
+import io.rollcall.server.protocol.nacos.http.NamingResource;
+import io.rollcall.server.protocol.nacos.http.NoConfigResource;
+import io.rollcall.server.protocol.nacos.http.UdpPush;
+import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
+import io.rollcall.server.protocol.nacos.naming.ClientMemory;
+import io.rollcall.server.protocol.nacos.naming.Listings;
+import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.Naming;
+import io.rollcall.server.protocol.nacos.push.PushHub;
+import io.rollcall.server.registry.view.ChangeFeed;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Wires the Nacos protocol of one node, and owns its ports and timers. */
+public final class NacosPart implements Feature.Part {
+    private static final Logger log = LoggerFactory.getLogger(NacosPart.class);
+
+    /** With {@code nacos.port: 0}, the port above a free one can be taken. */
+    private static final int FREE_PORT_ATTEMPTS = 20;
+
+    private final NodeContext node;
+    private final Loop loop;
+    private final PushHub hub;
+    private final ConnectionLeases leases;
+    private final Sessions sessions;
+    private final GrpcRequests requests;
+    private final GrpcPort grpc;
+    private final UdpPush udp;
+    private final List<Object> resources;
+    private @Nullable EventLoopGroup threads;
+    private @Nullable HttpServer http;
+    private ChangeFeed.@Nullable Subscription changes;
+
+    /** Returns the interface, so that verifying the caller does not load this class. */
+    static Feature.Part open(NodeContext node) {
+        return new NacosPart(node);
+    }
+
+    private NacosPart(NodeContext node) {
+        this.node = node;
+        Config config = node.config();
+        Environment environment = node.environment();
+        AccessControl access = node.access();
+        loop = environment.loop("nacos-push");
+        ClientMemory memory = new ClientMemory(node.budget());
+        Naming naming = new Naming(node.registry(), environment.wall(), access == null ? null : access.audit());
+        Listings listings = new Listings(node.reader(), environment.wall(), node.budget());
+        Logins logins = new Logins(config, access, environment.wall(), environment.random());
+        hub = new PushHub(config, listings, memory, node.core().watches(), loop);
+        leases = new ConnectionLeases(naming, memory, loop);
+        sessions = new Sessions(config, leases, hub, logins, node.http().connections(), memory);
+        requests = new GrpcRequests(config, naming, listings, logins, sessions, node::mayBeRead);
+        grpc = new GrpcPort(
+                config, sessions, requests, node.budget(), node.http().connections());
+        udp = new UdpPush(hub);
+        resources = List.of(
+                new NamingResource(
+                        naming, listings, logins, udp, node.core().watches().pollers()),
+                new LoginResource(logins),
+                new NoConfigResource(loop),
+                new ProblemMapper());
+    }
+
+    @Override
+    public void start() throws IOException {
+        EventLoopGroup network = new NioEventLoopGroup(
+                Runtime.getRuntime().availableProcessors(), new DefaultThreadFactory("nacos-network", true));
+        threads = network;
+        changes = node.reader().changes().subscribe(hub::changed);
+        node.deliveries().include(hub);
+        InetAddress bind = InetAddress.getByName(node.config().get(Keys.BIND));
+        udp.start(bind, network);
+        listen(bind, network);
+        every(Duration.ofSeconds(1), hub::tick);
+        every(Sessions.TICK, sessions::tick);
+        every(Sessions.TICK, udp::expire);
+        log.info("Nacos clients can use port {}, and gRPC at port {}", port(), port() + NacosFeature.GRPC_OFFSET);
+    }
+
+    private void listen(InetAddress bind, EventLoopGroup network) throws IOException {
+        int wanted = node.config().get(NacosFeature.PORT).orElseThrow();
+        for (int attempt = 1; ; attempt++) {
+            HttpServer server = node.http().server(node.config().get(Keys.BIND), wanted, resources);
+            http = server;
+            server.start();
+            try {
+                int grpcPort = server.port() + NacosFeature.GRPC_OFFSET;
+                if (grpcPort > Port.GREATEST) {
+                    throw new BindException("the free port " + server.port() + " is too high");
+                }
+                grpc.start(new InetSocketAddress(bind, grpcPort), network);
+                return;
+            } catch (IOException failed) {
+                if (wanted != 0 || attempt == FREE_PORT_ATTEMPTS) {
+                    throw failed.getCause() instanceof BindException cause ? cause : failed;
+                }
+                server.close();
+            }
+        }
+    }
+
+    private void every(Duration interval, Runnable task) {
+        loop.after(interval, () -> {
+            every(interval, task);
+            task.run();
+        });
+    }
+
+    /** The HTTP port. Valid after {@link #start}. */
+    public int port() {
+        return Objects.requireNonNull(http).port();
+    }
+
+    @Override
+    public void metrics(MetricPage page) {
+        page.gauge("registry_nacos_connections", "Open gRPC connections of Nacos clients")
+                .add((long) sessions.count());
+        page.gauge("registry_nacos_subscriptions", "Subscriptions of Nacos clients, by gRPC and UDP")
+                .add(hub.subscriptions());
+        Metric answered = page.counter(
+                "registry_nacos_requests_total",
+                "gRPC requests of Nacos clients; `error` is Nacos's error code, or 0",
+                "type",
+                "error");
+        requests.counts()
+                .forEach((result, count) ->
+                        answered.add(count.sum(), result.type(), Integer.toString(result.errorCode())));
+        page.counter("registry_nacos_pushes_total", "Pushes to Nacos clients, with repetitions")
+                .add(hub.pushes());
+        page.counter(
+                        "registry_nacos_lagging_subscribers_total",
+                        "Nacos subscribers that were dropped after `limits.watcher-lag`")
+                .add(hub.laggards());
+        page.counter(
+                        "registry_nacos_fault_disconnects_total",
+                        "Nacos connections that ended with many others, and cancelled nothing")
+                .add(leases.faults());
+    }
+
+    /** Clients move while this node still replicates and pushes. */
+    @Override
+    public void stopping() {
+        grpc.close();
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(http).ifPresent(HttpServer::close);
+        Optional.ofNullable(changes).ifPresent(ChangeFeed.Subscription::close);
+        if (threads != null) {
+            threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,193 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.platform.memory.HeapBudget;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
+import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The gRPC server for Nacos clients.
+ *
+ * <p>It uses the grpc-java and Netty that Ratis carries under its own package names. They are in the jar already, and
+ * a node that runs Raft has loaded much of them; {@code grpc-netty-shaded} would add 10 MB and a second Netty. Only
+ * their public API is used, so a move to another copy changes nothing but the imports.
+ */
+public final class GrpcPort {
+    private static final Logger log = LoggerFactory.getLogger(GrpcPort.class);
+
+    /** Clients queue further calls. */
+    private static final int MAX_CALLS = 64;
+
+    /** Room for the headers around a body of the largest size. */
+    private static final int ENVELOPE_BYTES = 65_536;
+
+    /** Longest wait for clients to move. With a single node, they have nowhere to go. */
+    private static final Duration MOVE_TIME = Duration.ofSeconds(2);
+
+    private final Config config;
+    private final Sessions sessions;
+    private final GrpcRequests requests;
+    private final HeapBudget budget;
+    private final Connections connections;
+    private @Nullable Server server;
+
+    public GrpcPort(
+            Config config, Sessions sessions, GrpcRequests requests, HeapBudget budget, Connections connections) {
+        this.config = config;
+        this.sessions = sessions;
+        this.requests = requests;
+        this.budget = budget;
+        this.connections = connections;
+    }
+
+    public void start(InetSocketAddress address, EventLoopGroup threads) throws IOException {
+        int largestKib = Math.max(config.get(Keys.LIMIT_BATCH), config.get(Keys.LIMIT_DOCUMENT));
+        server = NettyServerBuilder.forAddress(address)
+                .bossEventLoopGroup(threads)
+                .workerEventLoopGroup(threads)
+                .channelFactory(this::listener)
+                .withOption(ChannelOption.SO_BACKLOG, 4_096)
+                .directExecutor()
+                .maxConcurrentCallsPerConnection(MAX_CALLS)
+                .maxInboundMessageSize(largestKib * 1_024 + ENVELOPE_BYTES)
+                // A fixed window needs no pings to measure the link.
+                .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
+                // Go clients send pings also while they have no call.
+                .permitKeepAliveTime(10, TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true)
+                .addTransportFilter(new SessionFinder())
+                .addStreamTracerFactory(new ServerStreamTracer.Factory() {
+                    @Override
+                    public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+                        return new CallMemory(budget);
+                    }
+                })
+                .addService(service(Payload.REQUEST, (call, session) -> new UnaryCall(call, session, requests, budget)))
+                .addService(service(Payload.STREAM, (call, session) -> new StreamCall(call, session, sessions)))
+                .build()
+                .start();
+    }
+
+    private interface Calls {
+        ServerCall.Listener<byte[]> begin(ServerCall<byte[], byte[]> call, Session session);
+    }
+
+    private static ServerServiceDefinition service(MethodDescriptor<byte[], byte[]> method, Calls calls) {
+        return ServerServiceDefinition.builder(Objects.requireNonNull(method.getServiceName()))
+                .addMethod(method, (call, headers) -> {
+                    Session session = call.getAttributes().get(Session.KEY);
+                    // Without a session, the socket is closed already.
+                    return session == null ? new ServerCall.Listener<>() {} : calls.begin(call, session);
+                })
+                .build();
+    }
+
+    /** gRPC neither limits connections nor lets a server close one, so a handler in front of it does both. */
+    private ServerChannel listener() {
+        NioServerSocketChannel listener = new NioServerSocketChannel();
+        listener.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel socket = (Channel) accepted;
+                socket.pipeline().addLast(new SocketEvents());
+                if (connections.hasTls()) {
+                    socket.pipeline().addLast(new TlsDetector(connections::newTlsEngine));
+                }
+                context.fireChannelRead(socket);
+            }
+        });
+        return listener;
+    }
+
+    private final class SocketEvents extends ChannelInboundHandlerAdapter {
+        private @Nullable Session session;
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            session = context.channel().remoteAddress() == null ? null : sessions.admit(context);
+            if (session == null) {
+                ChannelFuture unused = context.close();
+            } else {
+                context.fireChannelActive();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            if (session != null) {
+                sessions.closed(session);
+            }
+            context.fireChannelInactive();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            if (failure.getCause() instanceof SSLException handshake) {
+                log.warn(
+                        "TLS with a Nacos client failed: {}. Does the client trust this node's CA?",
+                        handshake.getMessage());
+            } else {
+                log.debug("a Nacos connection failed", failure);
+            }
+            ChannelFuture unused = context.close();
+        }
+    }
+
+    private final class SessionFinder extends ServerTransportFilter {
+        @Override
+        public Attributes transportReady(Attributes transport) {
+            Session session = sessions.find(new Session.Ends(
+                    transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
+            return session == null
+                    ? transport
+                    : transport.toBuilder().set(Session.KEY, session).build();
+        }
+    }
+
+    /** Asks the clients to move, waits briefly for them, and closes the port. Cancels no instance. */
+    public void close() {
+        if (server == null) {
+            return;
+        }
+        long wait =
+                Math.min(MOVE_TIME.toMillis(), config.get(Keys.SHUTDOWN_GRACE).toMillis());
+        try {
+            sessions.askToMove().get(wait, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException stillHere) {
+            log.info("{} Nacos clients have not moved to another node; closing their connections", sessions.count());
+        }
+        sessions.disconnectAll();
+        server.shutdownNow();
+    }
+}

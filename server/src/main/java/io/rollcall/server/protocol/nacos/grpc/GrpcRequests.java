@@ -1,0 +1,220 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
+import io.rollcall.server.protocol.nacos.naming.Listings;
+import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
+import io.rollcall.server.protocol.nacos.naming.Naming;
+import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.registry.Caller;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the requests of gRPC clients. It runs on the network threads, and never blocks. */
+public final class GrpcRequests {
+    private static final String BATCH = "BatchInstanceRequest";
+
+    private final Config config;
+    private final Naming naming;
+    private final Listings listings;
+    private final Logins logins;
+    private final Sessions sessions;
+    private final BooleanSupplier mayBeRead;
+
+    /** Persistent changes that may wait for the log. */
+    private final Semaphore waiting;
+
+    private final Map<String, Handler> handlers = Map.of(
+            "InstanceRequest",
+            this::instance,
+            "PersistentInstanceRequest",
+            this::instance,
+            BATCH,
+            this::batch,
+            "SubscribeServiceRequest",
+            this::subscribe,
+            "ServiceQueryRequest",
+            this::query,
+            "ServiceListRequest",
+            this::list);
+
+    private final Map<Result, LongAdder> counts = new ConcurrentHashMap<>();
+
+    private interface Handler {
+        CompletableFuture<byte[]> answer(Session session, Fields request, Caller caller);
+    }
+
+    /** A kind of answer. Requests that this node does not know have the type {@code other}. */
+    public record Result(String type, int errorCode) {}
+
+    public GrpcRequests(
+            Config config,
+            Naming naming,
+            Listings listings,
+            Logins logins,
+            Sessions sessions,
+            BooleanSupplier mayBeRead) {
+        this.config = config;
+        this.naming = naming;
+        this.listings = listings;
+        this.logins = logins;
+        this.sessions = sessions;
+        this.mayBeRead = mayBeRead;
+        waiting = new Semaphore(config.get(Keys.LIMIT_QUEUE));
+    }
+
+    /** The result is never a failure: a refusal is a message too. */
+    CompletableFuture<byte[]> answer(Session session, byte[] message) {
+        String type = "other";
+        CompletableFuture<byte[]> answer;
+        try {
+            session.heard();
+            Payload payload = Payload.decode(message);
+            Handler handler = handlers.get(payload.type());
+            if (handler != null
+                    || payload.type().equals("ServerCheckRequest")
+                    || payload.type().equals("HealthCheckRequest")) {
+                type = payload.type();
+            }
+            answer = dispatch(session, payload, handler);
+        } catch (RuntimeException failure) {
+            answer = CompletableFuture.failedFuture(failure);
+        }
+        String counted = type;
+        return answer.handle((encoded, failure) -> {
+            NacosException refusal = failure == null ? null : NacosException.of(failure);
+            Result result = new Result(counted, refusal == null ? 0 : refusal.code().grpc);
+            counts.computeIfAbsent(result, unused -> new LongAdder()).increment();
+            return refusal == null ? encoded : Messages.error(refusal);
+        });
+    }
+
+    private CompletableFuture<byte[]> dispatch(Session session, Payload payload, @Nullable Handler handler) {
+        if (!mayBeRead.getAsBoolean()) {
+            throw new NacosException(Code.NOT_READY, "this node has not learned yet what the others know; ask another");
+        }
+        if (payload.type().equals("ServerCheckRequest")) {
+            return completedFuture(Messages.serverCheck(session.id()));
+        }
+        if (!session.isSetUp()) {
+            throw new NacosException(Code.NO_SETUP, "this connection has sent no ConnectionSetupRequest");
+        }
+        if (payload.type().equals("HealthCheckRequest")) {
+            return completedFuture(Messages.HEALTHY);
+        }
+        if (handler == null) {
+            throw new NacosException(
+                    Code.UNSUPPORTED,
+                    "Rollcall serves only the naming service of Nacos, not '" + Excerpt.of(payload.type())
+                            + "'; for configuration, keep a Nacos server");
+        }
+        Key<Integer> limit = payload.type().equals(BATCH) ? Keys.LIMIT_BATCH : Keys.LIMIT_DOCUMENT;
+        if (payload.body().length > config.get(limit) * 1_024) {
+            throw new NacosException(
+                    Code.INVALID,
+                    "the request has " + payload.body().length + " bytes; " + limit.name() + " allows "
+                            + config.get(limit) + " KiB");
+        }
+        return logins.byToken(session.origin(), payload.token()).thenCompose(login -> {
+            sessions.loggedIn(session, login);
+            return handler.answer(session, Fields.parse(payload.body()), login.caller());
+        });
+    }
+
+    private static Service service(Fields request) {
+        return Service.parse(request.text("namespace"), request.text("groupName"), request.text("serviceName"));
+    }
+
+    private CompletableFuture<byte[]> instance(Session session, Fields request, Caller caller) {
+        Service service = service(request);
+        NacosInstance instance = NacosJson.read(request.object("instance"));
+        String type = request.text("type");
+        if (type.equals("registerInstance")) {
+            if (!instance.ephemeral()) {
+                return logged(() -> naming.register(service, instance, caller), Messages.REGISTERED);
+            }
+            session.instances.replace(service, List.of(instance), caller);
+            return completedFuture(Messages.REGISTERED);
+        }
+        if (!type.equals("deregisterInstance")) {
+            throw new NacosException(
+                    Code.INVALID, "type is '" + Excerpt.of(type) + "'; use registerInstance or deregisterInstance");
+        }
+        if (!instance.ephemeral()) {
+            return logged(() -> naming.deregister(service, instance, caller), Messages.DEREGISTERED);
+        }
+        // After a move, a client deregisters what its last connection has registered.
+        return session.instances.deregister(Naming.key(service, instance), caller)
+                ? completedFuture(Messages.DEREGISTERED)
+                : naming.deregister(service, instance, caller).thenApply(done -> Messages.DEREGISTERED);
+    }
+
+    /** Makes a change that waits for the log. */
+    private CompletableFuture<byte[]> logged(Supplier<CompletableFuture<Void>> change, byte[] answer) {
+        if (!waiting.tryAcquire()) {
+            throw new NacosException(
+                    Code.UNAVAILABLE, "too many persistent changes are waiting (limits.queue); try again");
+        }
+        return completedFuture(change)
+                .thenCompose(Supplier::get)
+                .whenComplete((done, failure) -> waiting.release())
+                .thenApply(done -> answer);
+    }
+
+    private CompletableFuture<byte[]> batch(Session session, Fields request, Caller caller) {
+        List<NacosInstance> instances =
+                request.objects("instances").stream().map(NacosJson::read).toList();
+        if (!instances.stream().allMatch(NacosInstance::ephemeral)) {
+            throw new NacosException(Code.INVALID, "a batch takes only ephemeral instances");
+        }
+        session.instances.replace(service(request), instances, caller);
+        return completedFuture(Messages.BATCH_REGISTERED);
+    }
+
+    private CompletableFuture<byte[]> subscribe(Session session, Fields request, Caller caller) {
+        ServiceQuery query = new ServiceQuery(service(request), request.text("clusters"), false, false);
+        naming.requireRightToRead(caller, query.service().namespace());
+        if (request.flag("subscribe", true)) {
+            return completedFuture(Messages.subscribed(session.subscriber.subscribe(query)));
+        }
+        session.subscriber.unsubscribe(query);
+        return completedFuture(Messages.subscribed(listings.of(query)));
+    }
+
+    private CompletableFuture<byte[]> query(Session session, Fields request, Caller caller) {
+        ServiceQuery query =
+                new ServiceQuery(service(request), request.text("cluster"), request.flag("healthyOnly", false), false);
+        naming.requireRightToRead(caller, query.service().namespace());
+        session.subscriber.queried(query);
+        return completedFuture(Messages.queried(listings.of(query)));
+    }
+
+    private CompletableFuture<byte[]> list(Session session, Fields request, Caller caller) {
+        var namespace = Service.namespace(request.text("namespace"));
+        naming.requireRightToRead(caller, namespace);
+        return completedFuture(Messages.services(listings.services(namespace, request)));
+    }
+
+    /** The number of answered requests. */
+    public Map<Result, LongAdder> counts() {
+        return Collections.unmodifiableMap(counts);
+    }
+}

@@ -1,0 +1,91 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rollcall.client.wire.Json;
+import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.Listings;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.registry.format.JsonBytes;
+import java.util.stream.Collectors;
+
+/**
+ * The encoded messages that a node sends. Java clients read {@code resultCode}, Python {@code errorCode} and Go {@code
+ * success}, so each answer has all three. No field is null, because Python rejects that.
+ */
+final class Messages {
+    /** Clients ask again after six times as long, which repairs a lost push. */
+    private static final int CACHE_MILLIS = 10_000;
+
+    private static final String SUCCESS = "\"resultCode\":200,\"errorCode\":0,\"success\":true";
+
+    static final byte[] HEALTHY = message("HealthCheckResponse", SUCCESS);
+    static final byte[] REGISTERED = message("InstanceResponse", SUCCESS + ",\"type\":\"registerInstance\"");
+    static final byte[] DEREGISTERED = message("InstanceResponse", SUCCESS + ",\"type\":\"deregisterInstance\"");
+    static final byte[] BATCH_REGISTERED =
+            message("BatchInstanceResponse", SUCCESS + ",\"type\":\"batchRegisterInstance\"");
+
+    /** An ability that is not listed counts as unsupported. */
+    static final byte[] ABILITIES = message(
+            "SetupAckRequest", "\"abilityTable\":{\"supportPersistentInstanceByGrpc\":true},\"module\":\"internal\"");
+
+    /** Asks a silent client for a sign of life. No push has the id 0. */
+    static final byte[] DETECTION = message("ClientDetectionRequest", "\"requestId\":\"0\",\"module\":\"internal\"");
+
+    /** Asks the client to move to another node of its list. */
+    static final byte[] RESET = message("ConnectResetRequest", "\"requestId\":\"0\",\"module\":\"internal\"");
+
+    private Messages() {}
+
+    private static byte[] message(String type, String fields) {
+        return new Payload(type, "", ("{" + fields + "}").getBytes(UTF_8)).encode();
+    }
+
+    private static String quoted(String text) {
+        return new String(Json.write(json -> json.writeString(text)), UTF_8);
+    }
+
+    static byte[] serverCheck(String connectionId) {
+        return message(
+                "ServerCheckResponse",
+                SUCCESS + ",\"supportAbilityNegotiation\":true,\"connectionId\":" + quoted(connectionId));
+    }
+
+    static byte[] error(NacosException refusal) {
+        return message(
+                "ErrorResponse",
+                "\"resultCode\":500,\"success\":false,\"errorCode\":" + refusal.code().grpc + ",\"message\":"
+                        + quoted(refusal.getMessage()));
+    }
+
+    static byte[] services(Listings.ServicePage page) {
+        String names = page.names().stream().map(Messages::quoted).collect(Collectors.joining(","));
+        return message(
+                "ServiceListResponse", SUCCESS + ",\"count\":" + page.count() + ",\"serviceNames\":[" + names + "]");
+    }
+
+    static byte[] subscribed(Listing listing) {
+        return withListing("SubscribeServiceResponse", SUCCESS, listing);
+    }
+
+    static byte[] queried(Listing listing) {
+        return withListing("QueryServiceResponse", SUCCESS, listing);
+    }
+
+    static byte[] push(long id, Service service, Listing listing) {
+        String fields = "\"requestId\":\"" + id + "\",\"module\":\"naming\",\"namespace\":"
+                + quoted(service.namespace().name()) + ",\"groupName\":"
+                + quoted(service.name().group())
+                + ",\"serviceName\":" + quoted(service.name().name());
+        return withListing("NotifySubscriberRequest", fields, listing);
+    }
+
+    private static byte[] withListing(String type, String fields, Listing listing) {
+        byte[] head = ("{" + fields + ",\"serviceInfo\":").getBytes(UTF_8);
+        JsonBytes json = new JsonBytes(head.length + listing.length()).add(head);
+        return new Payload(
+                        type, "", listing.writeTo(json, CACHE_MILLIS).add('}').toArray())
+                .encode();
+    }
+}

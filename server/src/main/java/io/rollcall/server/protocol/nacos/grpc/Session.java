@@ -1,0 +1,125 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.protocol.nacos.lease.ConnectionInstances;
+import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.protocol.nacos.push.PushChannel;
+import io.rollcall.server.protocol.nacos.push.PushHub;
+import io.rollcall.server.protocol.nacos.push.Subscriber;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+/** One connection of a gRPC client, with its instances and subscriptions. Thread-safe. */
+final class Session implements PushChannel {
+    static final Attributes.Key<Session> KEY = Attributes.Key.create("nacos-session");
+
+    /** The addresses of both ends, which identify a connection. */
+    record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
+
+    final Ends ends;
+    final ConnectionInstances instances;
+    final Subscriber subscriber;
+
+    /** The lines of the access file that requests of this connection have used. */
+    final Set<AccessFile.Entry> lines = new CopyOnWriteArraySet<>();
+
+    /** Heap of the calls that are open, and of the messages that have not arrived completely. */
+    final AtomicLong callBytes = new AtomicLong();
+
+    /** The ticks of {@link Sessions} since the last message, since the start, and with much in {@link #callBytes}. */
+    final AtomicInteger silentTicks = new AtomicInteger();
+
+    final AtomicInteger ageTicks = new AtomicInteger();
+    final AtomicInteger receivingTicks = new AtomicInteger();
+
+    final AtomicBoolean hasStream = new AtomicBoolean();
+
+    private final ChannelHandlerContext socket;
+    private final InetAddress address;
+
+    /** Null until the set-up has arrived. Writes are guarded by this. */
+    private volatile @Nullable ServerCall<byte[], byte[]> stream;
+
+    Session(ChannelHandlerContext socket, ConnectionInstances instances, PushHub hub) {
+        this.socket = socket;
+        this.instances = instances;
+        ends = new Ends(socket.channel().remoteAddress(), socket.channel().localAddress());
+        address = ((InetSocketAddress) socket.channel().remoteAddress()).getAddress();
+        subscriber = hub.subscriber(this);
+    }
+
+    String id() {
+        return socket.channel().id().asShortText() + "_" + address.getHostAddress();
+    }
+
+    Logins.Origin origin() {
+        return new Logins.Origin(address, socket.pipeline().get(SslHandler.class) != null);
+    }
+
+    /** Notes a message, which proves that the client is alive and still uses this connection. */
+    void heard() {
+        silentTicks.set(0);
+        instances.restore();
+    }
+
+    synchronized void setUp(ServerCall<byte[], byte[]> call) {
+        stream = call;
+    }
+
+    boolean isSetUp() {
+        return stream != null;
+    }
+
+    /** Ends the stream with a status. Nothing is sent on it afterwards. */
+    synchronized void end(ServerCall<byte[], byte[]> call, Status status) {
+        if (call.equals(stream)) {
+            stream = null;
+        }
+        call.close(status, new Metadata());
+    }
+
+    synchronized void send(byte[] message) {
+        ServerCall<byte[], byte[]> call = stream;
+        if (call != null) {
+            call.sendMessage(message);
+        }
+    }
+
+    @Override
+    public InetAddress address() {
+        return address;
+    }
+
+    @Override
+    public boolean isReady() {
+        ServerCall<byte[], byte[]> call = stream;
+        return call != null && call.isReady();
+    }
+
+    @Override
+    public void push(long id, ServiceQuery query, Listing listing) {
+        send(Messages.push(id, query.service(), listing));
+    }
+
+    /** Closes the socket directly: gRPC would wait for the client to end its calls. The end follows as a new task. */
+    @Override
+    public void disconnect() {
+        ChannelFuture unused = socket.close();
+    }
+}

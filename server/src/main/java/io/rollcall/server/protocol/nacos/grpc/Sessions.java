@@ -1,0 +1,209 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.connections.Connections;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
+import io.rollcall.server.protocol.nacos.naming.ClientMemory;
+import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.push.PushHub;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Admits gRPC connections within the limits, renews their leases, and ends those that fall silent. Thread-safe. Times
+ * are counted in ticks, so a pause of the node ends no connection.
+ */
+public final class Sessions {
+    private static final Logger log = LoggerFactory.getLogger(Sessions.class);
+
+    /** The interval at which {@link #tick} must be called. Idle clients send a health check as often. */
+    public static final Duration TICK = Duration.ofSeconds(5);
+
+    /** After so many ticks without a message, the node stops renewing and asks for a sign of life. */
+    private static final int QUIET_TICKS = 2;
+
+    private static final int SILENT_TICKS = 5;
+    private static final int SETUP_TICKS = 2;
+
+    /** Heap of a connection with its stream, as measured, and what TLS adds. */
+    private static final int PLAIN_BYTES = 14_336;
+
+    private static final int TLS_BYTES = 16_384;
+
+    /** Maximum part of the heap budget for connections that have not logged in. */
+    private static final int ANONYMOUS_PERCENT = 10;
+
+    private final ConnectionLeases leases;
+    private final PushHub hub;
+    private final Logins logins;
+    private final Connections limits;
+    private final ClientMemory memory;
+    private final int sessionBytes;
+    private final long bodyTicks;
+    private final Map<Session.Ends, Session> open = new ConcurrentHashMap<>();
+
+    /** The oldest first. Guarded by itself. */
+    private final Set<Session> anonymous = new LinkedHashSet<>();
+
+    private final CompletableFuture<Void> allMoved = new CompletableFuture<>();
+    private volatile boolean isStopping;
+
+    public Sessions(
+            Config config,
+            ConnectionLeases leases,
+            PushHub hub,
+            Logins logins,
+            Connections limits,
+            ClientMemory memory) {
+        this.leases = leases;
+        this.hub = hub;
+        this.logins = logins;
+        this.limits = limits;
+        this.memory = memory;
+        sessionBytes = PLAIN_BYTES + (limits.hasTls() ? TLS_BYTES : 0);
+        bodyTicks = config.get(Keys.LIMIT_BODY_TIME).dividedBy(TICK) + 1;
+    }
+
+    /** Null if the connection must be closed. */
+    @Nullable
+    Session admit(ChannelHandlerContext socket) {
+        Session session = new Session(socket, leases.open(), hub);
+        if (isStopping || !limits.tryOpen(session.address())) {
+            return null;
+        }
+        if (!takeRoom()) {
+            limits.closed(session.address());
+            log.warn("refused a Nacos connection: {}", memory.budget().refuse(Share.CONNECTIONS));
+            return null;
+        }
+        synchronized (anonymous) {
+            anonymous.add(session);
+        }
+        // The client may have used the same port again before the end of its last connection was processed.
+        Optional.ofNullable(open.get(session.ends)).ifPresent(this::closed);
+        open.put(session.ends, session);
+        return session;
+    }
+
+    /** Makes room by closing the oldest connections that have not logged in. */
+    private boolean takeRoom() {
+        long maxAnonymous = memory.budget().limitBytes() / 100 * ANONYMOUS_PERCENT / sessionBytes;
+        while (true) {
+            Session oldest;
+            synchronized (anonymous) {
+                if (anonymous.size() <= maxAnonymous && memory.tryTake(sessionBytes)) {
+                    return true;
+                }
+                if (anonymous.isEmpty()) {
+                    return false;
+                }
+                oldest = anonymous.iterator().next();
+                anonymous.remove(oldest);
+            }
+            closed(oldest);
+            oldest.disconnect();
+        }
+    }
+
+    @Nullable
+    Session find(Session.Ends ends) {
+        return open.get(ends);
+    }
+
+    void setUp(Session session, ServerCall<byte[], byte[]> stream) {
+        session.setUp(stream);
+        if (logins.admitsAnonymous()) {
+            leaveAnonymous(session);
+        }
+    }
+
+    void loggedIn(Session session, Logins.Login login) {
+        if (login.line() != null && session.lines.add(login.line())) {
+            leaveAnonymous(session);
+        }
+    }
+
+    private void leaveAnonymous(Session session) {
+        synchronized (anonymous) {
+            anonymous.remove(session);
+        }
+    }
+
+    /** Idempotent. */
+    void closed(Session session) {
+        if (!open.remove(session.ends, session)) {
+            return;
+        }
+        leaveAnonymous(session);
+        session.subscriber.close();
+        if (isStopping) {
+            session.instances.abandon();
+        } else {
+            session.instances.close();
+        }
+        memory.giveBack(sessionBytes);
+        limits.closed(session.address());
+        if (isStopping && open.isEmpty()) {
+            allMoved.complete(null);
+        }
+    }
+
+    public void tick() {
+        open.values().forEach(this::tick);
+    }
+
+    private void tick(Session session) {
+        int silent = session.silentTicks.incrementAndGet();
+        int age = session.ageTicks.incrementAndGet();
+        boolean isReceiving = session.callBytes.get() > CallMemory.USUAL_BYTES;
+        int receiving = session.receivingTicks.updateAndGet(ticks -> isReceiving ? ticks + 1 : 0);
+        if (silent > SILENT_TICKS) {
+            // The client may be alive behind a failed link, so self-preservation must see its leases end.
+            session.instances.abandon();
+            session.disconnect();
+        } else if ((age > SETUP_TICKS && !session.isSetUp())
+                || receiving > bodyTicks
+                || !session.lines.stream().allMatch(logins::isUnchanged)) {
+            // A client that still has its rights connects again, and repeats its requests.
+            session.disconnect();
+        } else if ((silent > QUIET_TICKS || !session.instances.renew()) && session.isReady()) {
+            session.send(Messages.DETECTION);
+        }
+    }
+
+    /** Asks all clients to move, and completes when they have left. Their instances stay: the clients are alive. */
+    CompletableFuture<Void> askToMove() {
+        isStopping = true;
+        for (Session session : open.values()) {
+            if (session.isSetUp()) {
+                session.send(Messages.RESET);
+            } else {
+                session.disconnect();
+            }
+        }
+        if (open.isEmpty()) {
+            allMoved.complete(null);
+        }
+        return allMoved;
+    }
+
+    void disconnectAll() {
+        open.values().forEach(Session::disconnect);
+    }
+
+    public int count() {
+        return open.size();
+    }
+}

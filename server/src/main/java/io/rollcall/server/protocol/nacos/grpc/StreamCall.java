@@ -1,0 +1,83 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.server.protocol.nacos.mapping.Fields;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/** Reads the stream of a connection: the set-up, and then acknowledgements. The connection ends with its stream. */
+final class StreamCall extends ServerCall.Listener<byte[]> {
+    private static final int LONGEST_MESSAGE = 65_536;
+
+    private final ServerCall<byte[], byte[]> call;
+    private final Session session;
+    private final Sessions sessions;
+    private boolean hasEnded;
+
+    StreamCall(ServerCall<byte[], byte[]> call, Session session, Sessions sessions) {
+        this.call = call;
+        this.session = session;
+        this.sessions = sessions;
+        call.sendHeaders(new Metadata());
+        call.request(Integer.MAX_VALUE);
+        if (session.hasStream.getAndSet(true)) {
+            end(Status.INVALID_ARGUMENT.withDescription("a connection has only one stream"));
+        }
+    }
+
+    @Override
+    public void onMessage(byte[] message) {
+        if (hasEnded) {
+            return;
+        }
+        try {
+            if (message.length > LONGEST_MESSAGE) {
+                throw new MalformedDocumentException(
+                        "a message on the stream has more than " + LONGEST_MESSAGE + " bytes");
+            }
+            read(Payload.decode(message));
+            session.heard();
+        } catch (MalformedDocumentException broken) {
+            end(Status.INVALID_ARGUMENT.withDescription(broken.getMessage()));
+        }
+    }
+
+    private void read(Payload payload) {
+        if (payload.type().equals("NotifySubscriberResponse")) {
+            Fields answer = Fields.parse(payload.body());
+            if (answer.integer("resultCode", 200) == 200) {
+                session.subscriber.acknowledged((long) answer.number("requestId", 0));
+            }
+        } else if (payload.type().equals("ConnectionSetupRequest") && !session.isSetUp()) {
+            // Clients without a table of abilities do not know the acknowledgement.
+            boolean negotiates = Fields.parse(payload.body()).has("abilityTable");
+            sessions.setUp(session, call);
+            if (negotiates) {
+                session.send(Messages.ABILITIES);
+            }
+        }
+    }
+
+    @Override
+    public void onHalfClose() {
+        end(Status.OK);
+    }
+
+    private void end(Status status) {
+        if (!hasEnded) {
+            hasEnded = true;
+            session.end(call, status);
+        }
+    }
+
+    @Override
+    public void onComplete() {
+        session.disconnect();
+    }
+
+    @Override
+    public void onCancel() {
+        session.disconnect();
+    }
+}

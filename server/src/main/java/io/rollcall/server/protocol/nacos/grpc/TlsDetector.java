@@ -1,0 +1,71 @@
+package io.rollcall.server.protocol.nacos.grpc;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelDuplexHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelPromise;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+
+/**
+ * Adds TLS to a connection that begins with a TLS record. Other connections stay plain, so that their requests can get a
+ * readable error, or pass with {@code tls.required: false}. gRPC writes its settings at once; they wait here until the
+ * first byte has arrived.
+ */
+final class TlsDetector extends ChannelDuplexHandler {
+    private static final byte HANDSHAKE_RECORD = 22;
+
+    private final Supplier<SSLEngine> tls;
+    private final List<Write> waiting = new ArrayList<>();
+
+    private record Write(Object message, ChannelPromise promise) {}
+
+    TlsDetector(Supplier<SSLEngine> tls) {
+        this.tls = tls;
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        waiting.add(new Write(message, promise));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+            context.pipeline().addFirst(new SslHandler(engine()));
+        }
+        release(context);
+        context.pipeline().remove(this).fireChannelRead(bytes);
+    }
+
+    private SSLEngine engine() {
+        SSLEngine engine = tls.get();
+        SSLParameters parameters = engine.getSSLParameters();
+
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        engine.setSSLParameters(parameters);
+        return engine;
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        // The writes fail, which frees their buffers.
+        release(context);
+        context.pipeline().remove(this);
+        context.fireChannelInactive();
+    }
+
+    private void release(ChannelHandlerContext context) {
+        for (Write write : List.copyOf(waiting)) {
+            ChannelFuture unused = context.write(write.message(), write.promise());
+        }
+        waiting.clear();
+        context.flush();
+    }
+}

@@ -1,0 +1,165 @@
+package io.rollcall.server.protocol.nacos.http;
+
+import io.rollcall.client.wire.Json;
+import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import io.rollcall.server.protocol.nacos.push.PushChannel;
+import io.rollcall.server.protocol.nacos.push.PushHub;
+import io.rollcall.server.protocol.nacos.push.Subscriber;
+import io.rollcall.server.registry.format.JsonBytes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.GZIPOutputStream;
+import org.apache.ratis.thirdparty.io.netty.bootstrap.Bootstrap;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufUtil;
+import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.DatagramPacket;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioDatagramChannel;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Pushes changes to HTTP clients as datagrams. These clients also poll, so a lost push only delays them. Thread-safe. */
+public final class UdpPush {
+    /** The interval at which a subscriber polls, which renews its subscription. */
+    static final int CACHE_MILLIS = 10_000;
+
+    private static final Duration EXPIRY = Duration.ofMillis(2L * CACHE_MILLIS);
+    private static final int LARGEST_PLAIN = 1_024;
+    private static final int LARGEST_DATAGRAM = 65_000;
+
+    private final PushHub hub;
+    private final Map<InetSocketAddress, Subscriber> subscribers = new ConcurrentHashMap<>();
+    private volatile @Nullable Channel socket;
+
+    public UdpPush(PushHub hub) {
+        this.hub = hub;
+    }
+
+    /** Opens a socket on a free port. Clients send their acknowledgements to the port that a push came from. */
+    public void start(InetAddress bind, EventLoopGroup threads) throws IOException {
+        ChannelFuture bound = new Bootstrap()
+                .group(threads)
+                .channel(NioDatagramChannel.class)
+                .handler(new Acknowledgements())
+                .bind(bind, 0)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("cannot open a UDP socket for pushes to Nacos clients", bound.cause());
+        }
+        socket = bound.channel();
+    }
+
+    /**
+     * Begins or renews a subscription, and returns the listing to answer with.
+     *
+     * @param target must have the address that the request came from, or anybody could aim the node's traffic at others
+     */
+    Listing subscribe(InetSocketAddress target, ServiceQuery query) {
+        AtomicReference<Listing> listing = new AtomicReference<>();
+        subscribers.compute(target, (unused, known) -> {
+            Subscriber subscriber = known == null || known.isClosed() ? hub.subscriber(new Target(target)) : known;
+            listing.set(subscriber.subscribe(query));
+            return subscriber;
+        });
+        return Objects.requireNonNull(listing.get());
+    }
+
+    /** Ends the subscriptions whose clients no longer poll. */
+    public void expire() {
+        for (InetSocketAddress target : subscribers.keySet()) {
+            subscribers.computeIfPresent(target, (unused, known) -> known.keepRenewedWithin(EXPIRY) ? known : null);
+        }
+    }
+
+    private final class Target implements PushChannel {
+        private final InetSocketAddress target;
+
+        Target(InetSocketAddress target) {
+            this.target = target;
+        }
+
+        @Override
+        public InetAddress address() {
+            return target.getAddress();
+        }
+
+        @Override
+        public boolean isReady() {
+            return socket != null;
+        }
+
+        @Override
+        public void push(long id, ServiceQuery query, Listing listing) {
+            byte[] datagram = datagram(id, listing);
+            Channel channel = socket;
+            if (channel != null && datagram.length <= LARGEST_DATAGRAM) {
+                ChannelFuture unused =
+                        channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(datagram), target));
+            }
+        }
+
+        @Override
+        public void disconnect() {
+            // UDP has no connection. The next poll subscribes again.
+        }
+    }
+
+    private static byte[] datagram(long id, Listing listing) {
+        JsonBytes service = listing.writeTo(new JsonBytes(listing.length()), CACHE_MILLIS);
+        byte[] plain = Json.write(json -> {
+            json.writeStartObject();
+            json.writeStringField("type", "dom");
+            json.writeFieldName("data");
+            json.writeUTF8String(service.array(), 0, service.length());
+            // Despite its name, clients only repeat this number in their acknowledgement.
+            json.writeNumberField("lastRefTime", id);
+            json.writeEndObject();
+        });
+        if (plain.length <= LARGEST_PLAIN) {
+            return plain;
+        }
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (OutputStream gzip = new GZIPOutputStream(packed)) {
+            gzip.write(plain);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("writing to memory failed", impossible);
+        }
+        return packed.toByteArray();
+    }
+
+    private final class Acknowledgements extends SimpleChannelInboundHandler<DatagramPacket> {
+        private static final Logger log = LoggerFactory.getLogger(UdpPush.class);
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {
+            Subscriber subscriber = subscribers.get(datagram.sender());
+            if (subscriber != null) {
+                Fields answer = Fields.parse(ByteBufUtil.getBytes(datagram.content()));
+                if (answer.text("type").equals("push-ack")) {
+                    subscriber.acknowledged((long) answer.number("lastRefTime", 0));
+                }
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable broken) {
+            log.debug("ignored a datagram that is no acknowledgement", broken);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package io.rollcall.server.protocol.nacos.lease;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.naming.Naming;
+import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.registry.Caller;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The ephemeral instances that one connection has registered. They have ordinary leases, which the node renews. Thread-safe. */
+public final class ConnectionInstances {
+    private static final Logger log = LoggerFactory.getLogger(ConnectionInstances.class);
+
+    /** Long enough for a client to notice that its node is gone, and to move. */
+    private static final LeaseTerms LEASE = new LeaseTerms(10, 30);
+
+    private final ConnectionLeases leases;
+
+    /** By the stored name of the application. No inner map is empty. */
+    private final Map<String, Map<InstanceKey, Held>> services = new HashMap<>(2);
+
+    /** Instances that the registry no longer has, for example after an operator's cancel. */
+    private final Set<InstanceKey> lost = new HashSet<>(2);
+
+    private boolean hasEnded;
+
+    private record Held(Instance versioned, Caller caller) {}
+
+    ConnectionInstances(ConnectionLeases leases) {
+        this.leases = leases;
+    }
+
+    /**
+     * Makes these the connection's only instances of a service. A wrong instance changes nothing. If the registry
+     * refuses one, those before it stay registered.
+     */
+    public synchronized void replace(Service service, List<NacosInstance> wanted, Caller caller) {
+        if (hasEnded) {
+            throw new NacosException(NacosException.Code.NO_SETUP, "this connection has ended");
+        }
+        Map<InstanceKey, Instance> next = new LinkedHashMap<>();
+        for (NacosInstance each : wanted) {
+            Instance instance = Naming.stored(service, each).withLease(LEASE);
+            next.put(instance.key(), instance);
+        }
+        List<Held> before =
+                List.copyOf(services.getOrDefault(service.stored(), Map.of()).values());
+        // New instances come first, so that subscribers never see an empty service in between.
+        next.values().forEach(instance -> register(instance, caller));
+        for (Held held : before) {
+            if (!next.containsKey(held.versioned().key())) {
+                cancel(held, caller);
+            }
+        }
+    }
+
+    private void register(Instance instance, Caller caller) {
+        Held before = held(instance.key());
+        if (before != null
+                && before.versioned().withLastDirtyTimestamp(0).equals(instance)
+                && leases.naming.isLatest(before.versioned())
+                && leases.naming.renew(instance.key(), caller)) {
+            return;
+        }
+        leases.memory.take(bytes(instance));
+        Held held;
+        try {
+            held = new Held(leases.naming.registerVersion(instance, caller), caller);
+        } catch (RuntimeException refused) {
+            leases.memory.giveBack(bytes(instance));
+            throw refused;
+        }
+        if (before != null) {
+            leases.memory.giveBack(bytes(before.versioned()));
+        } else if (services.isEmpty()) {
+            leases.holders.incrementAndGet();
+        }
+        services.computeIfAbsent(instance.app(), unused -> new HashMap<>(2)).put(instance.key(), held);
+        lost.remove(instance.key());
+    }
+
+    /** Cancels an instance of this connection. Returns false if the connection has not registered it. */
+    public synchronized boolean deregister(InstanceKey key, Caller caller) {
+        Held held = hasEnded ? null : held(key);
+        if (held != null) {
+            cancel(held, caller);
+        }
+        return held != null;
+    }
+
+    private void cancel(Held held, Caller caller) {
+        InstanceKey key = held.versioned().key();
+        leases.naming.cancelVersion(held.versioned(), caller);
+        services.computeIfPresent(key.app(), (app, all) -> {
+            all.remove(key);
+            return all.isEmpty() ? null : all;
+        });
+        lost.remove(key);
+        leases.memory.giveBack(bytes(held.versioned()));
+        if (services.isEmpty()) {
+            leases.holders.decrementAndGet();
+        }
+    }
+
+    /** Renews all leases. Returns false if the registry has lost an instance. */
+    public synchronized boolean renew() {
+        if (!hasEnded) {
+            forEach(held -> {
+                if (!leases.naming.renew(held.versioned().key(), held.caller())) {
+                    lost.add(held.versioned().key());
+                }
+            });
+        }
+        return lost.isEmpty();
+    }
+
+    /**
+     * Registers lost instances again. Call it only for a new message of the client: a client that has left this
+     * connection may have deregistered them at another node.
+     */
+    public synchronized void restore() {
+        if (!lost.isEmpty() && !hasEnded) {
+            forEach(held -> {
+                if (lost.remove(held.versioned().key())) {
+                    register(held.versioned().withLastDirtyTimestamp(0), held.caller());
+                }
+            });
+        }
+    }
+
+    /** The connection has closed. Its instances are cancelled unless the client registers them again soon. */
+    public synchronized void close() {
+        if (end()) {
+            leases.closed(this);
+        }
+    }
+
+    /** The connection has ended, and says nothing about the client. Its instances stay until their leases end. */
+    public synchronized void abandon() {
+        if (end()) {
+            forget();
+        }
+    }
+
+    /** Returns whether the connection had instances until now. */
+    private boolean end() {
+        boolean wasHolder = !hasEnded && !services.isEmpty();
+        hasEnded = true;
+        if (wasHolder) {
+            leases.holders.decrementAndGet();
+        }
+        return wasHolder;
+    }
+
+    synchronized void cancelAll() {
+        forEach(held -> {
+            Caller client = held.caller();
+            leases.naming.cancelVersion(
+                    held.versioned(),
+                    new Caller(
+                            client.origin(),
+                            client.identity(),
+                            client.address(),
+                            "a Nacos connection that ended",
+                            client.request()));
+        });
+    }
+
+    synchronized void forget() {
+        forEach(held -> leases.memory.giveBack(bytes(held.versioned())));
+        services.clear();
+    }
+
+    /** No client waits for these actions. After a refusal, the next renewal tries again, or the lease ends. */
+    private void forEach(Consumer<Held> action) {
+        for (Map<InstanceKey, Held> service : services.values()) {
+            for (Held held : service.values()) {
+                try {
+                    action.accept(held);
+                } catch (NacosException refused) {
+                    log.debug(
+                            "the registry refused a change of {}: {}",
+                            held.versioned().key(),
+                            refused.getMessage());
+                }
+            }
+        }
+    }
+
+    private @Nullable Held held(InstanceKey key) {
+        return services.getOrDefault(key.app(), Map.of()).get(key);
+    }
+
+    /** The approximate heap of an instance here, with two bytes for each character. */
+    private static long bytes(Instance instance) {
+        long bytes = 900 + 4L * (instance.app().length() + instance.id().length());
+        for (Map.Entry<String, String> pair : instance.metadata().entrySet()) {
+            bytes += 130 + 2L * (pair.getKey().length() + pair.getValue().length());
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,136 @@
+package io.rollcall.server.protocol.nacos.naming;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.AccessFile;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.UnsecuredCallers;
+import io.rollcall.server.platform.access.Verdict;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
+import io.rollcall.server.registry.Caller;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out who a Nacos client is, by the access file and the rules for TLS. The registry checks its rights. Thread-safe. */
+public final class Logins {
+    static final String PROTOCOL = "Nacos";
+
+    /** For a client with a user name that needs none. It is short-lived, so that an access file can be added. */
+    private static final Token ANONYMOUS = new Token("anonymous", Duration.ofMinutes(1));
+
+    private final @Nullable AccessControl access;
+    private final AccessTokens tokens;
+    private final boolean hasTls;
+    private final boolean requiresTls;
+
+    /** What the connection of a request proves. */
+    public record Origin(InetAddress address, boolean isTls) {}
+
+    /** A client that may send requests. An anonymous one has no line of the access file. */
+    public record Login(Caller caller, AccessFile.@Nullable Entry line) {}
+
+    public record Token(String text, Duration lifetime) {}
+
+    /** A node without an access file has no {@code access}, and admits everybody. */
+    public Logins(Config config, @Nullable AccessControl access, InstantSource wall, RandomGenerator random) {
+        this.access = access;
+        tokens = new AccessTokens(
+                name -> access == null ? List.of() : access.credentials().lines(name), wall, random);
+        hasTls = config.get(Keys.TLS_KEY_FILE).isPresent();
+        requiresTls = hasTls && config.get(Keys.TLS_REQUIRED);
+    }
+
+    public boolean admitsAnonymous() {
+        return access == null || access.admitsAnonymous();
+    }
+
+    public CompletableFuture<Token> issue(Origin origin, String name, String password) {
+        return byPassword(origin, name, password)
+                .thenApply(login -> login.line() == null
+                        ? ANONYMOUS
+                        : new Token(tokens.issue(login.line(), password), AccessTokens.LIFETIME));
+    }
+
+    /** Checks a token, which is empty if the request has none. */
+    public CompletableFuture<Login> byToken(Origin origin, String token) {
+        if (access == null || token.isEmpty()) {
+            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+        }
+        return tokens.open(token)
+                .map(content -> byPassword(origin, content.name(), content.secret()))
+                .orElseGet(() -> completedFuture(decide(origin, "", Verdict.Refused.UNKNOWN)));
+    }
+
+    /** Completes at once, unless a chosen password is checked for the first time. */
+    public CompletableFuture<Login> byPassword(Origin origin, String name, String password) {
+        if (access == null || (requiresTls && !origin.isTls())) {
+            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+        }
+        String header = "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
+        String claimed = access.credentials().claimedName(header);
+        return access.credentials()
+                .check(header, origin.address())
+                .thenApply(verdict -> decide(origin, claimed, verdict));
+    }
+
+    private Login decide(Origin origin, String claimedName, Verdict verdict) {
+        if (requiresTls && !origin.isTls()) {
+            throw refuse(
+                    origin,
+                    claimedName,
+                    Code.FORBIDDEN,
+                    "this port speaks TLS: turn it on in the client (docs/nacos.md), and replace a secret that was sent without it");
+        }
+        if (verdict instanceof Verdict.Refused why && !admitsAnonymous()) {
+            throw refuse(
+                    origin, claimedName, why == Verdict.Refused.BUSY ? Code.UNAVAILABLE : Code.FORBIDDEN, explain(why));
+        }
+        AccessFile.Entry line = verdict instanceof Verdict.Known known ? known.entry() : null;
+        boolean isPlain = hasTls && !origin.isTls();
+        if (access != null && (line == null || isPlain)) {
+            String name = line == null ? "" : line.identity().name();
+            access.unsecured().saw(new UnsecuredCallers.Caller(origin.address(), name, "", PROTOCOL, isPlain));
+        }
+        return new Login(Caller.client(PROTOCOL, line == null ? null : line.identity(), origin.address()), line);
+    }
+
+    private static String explain(Verdict.Refused why) {
+        return switch (why) {
+            case NOTHING_SENT -> "this registry needs a login: set username and password in the client";
+            case UNKNOWN -> "the name and password are not known here, or the token has expired";
+            case TOO_MANY_WRONG ->
+                "too many wrong passwords for this name came from your address; try again in a minute";
+            case BUSY -> "too many passwords are waiting for their check; try again";
+        };
+    }
+
+    private NacosException refuse(Origin origin, String claimedName, Code code, String why) {
+        if (access != null) {
+            access.audit()
+                    .refused(
+                            new AuditLog.Sender(origin.address(), claimedName),
+                            PROTOCOL + " request",
+                            code.httpStatus,
+                            why);
+        }
+        return new NacosException(code, why);
+    }
+
+    /** Whether the access file still has a line, with the same role and secret. */
+    public boolean isUnchanged(AccessFile.Entry line) {
+        return access != null
+                && access.credentials().lines(line.identity().name()).stream()
+                        .anyMatch(now -> now.identity().equals(line.identity())
+                                && now.secret().equals(line.secret()));
+    }
+}

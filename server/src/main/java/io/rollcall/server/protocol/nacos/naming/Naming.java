@@ -1,0 +1,167 @@
+package io.rollcall.server.protocol.nacos.naming;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
+import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
+import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
+import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
+import io.rollcall.server.registry.Registry;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the requests of Nacos clients into changes of the registry. Nacos has no versions, so this class gives each
+ * registration a {@code lastDirtyTimestamp} above that of the one before. A refusal is a {@link NacosException}.
+ * Thread-safe.
+ *
+ * @param audit null on a node without an access file
+ */
+public record Naming(Registry registry, InstantSource wall, @Nullable AuditLog audit) {
+    /** The stored form of an instance, without a version. */
+    public static Instance stored(Service service, NacosInstance instance) {
+        return service.namespace().stored(InstanceMapping.toRegistry(service.name(), instance));
+    }
+
+    public static InstanceKey key(Service service, NacosInstance instance) {
+        InstanceKey shown = InstanceMapping.key(service.name(), instance);
+        return service.namespace().key(shown.app(), shown.id());
+    }
+
+    public void requireRightToRead(Caller caller, Namespace namespace) {
+        registry.permissions().refusalToRead(caller, namespace).ifPresent(Naming::require);
+    }
+
+    /** Registers a persistent instance, or one that sends beats. A repetition changes nothing. */
+    public CompletableFuture<Void> register(Service service, NacosInstance nacos, Caller caller) {
+        Instance instance = stored(service, nacos);
+        LiveInstance held = registry.get(instance.key());
+        Instance repeated = instance.withLastDirtyTimestamp(version(held));
+        boolean isRepetition = held != null && held.encoded().instance().equals(repeated);
+        return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), caller));
+    }
+
+    /** Changes an instance. It keeps its mode, its lease and its version, and thereby its owner. */
+    public CompletableFuture<Void> update(Service service, NacosInstance nacos, Caller caller) {
+        Instance instance = stored(service, nacos);
+        requireRightToRead(caller, service.namespace());
+        LiveInstance held = registry.get(instance.key());
+        if (held == null) {
+            throw notFound(service, nacos);
+        }
+        Instance changed = instance.withLease(held.encoded().lease()).withLastDirtyTimestamp(version(held));
+        return settle(write(changed, held.lease().isPermanent() ? Mode.PERSISTENT : Mode.EPHEMERAL, caller));
+    }
+
+    public static NacosException notFound(Service service, NacosInstance instance) {
+        return new NacosException(Code.NOT_FOUND, service.name().grouped() + " has no instance " + instance.id());
+    }
+
+    /** Succeeds also if there is no such instance. */
+    public CompletableFuture<Void> deregister(Service service, NacosInstance nacos, Caller caller) {
+        return settle(apply(new Change.Cancel(key(service, nacos), mode(nacos), Precondition.NONE), caller));
+    }
+
+    /** Renews the lease of an instance that sends beats. Empty if it has to register again. */
+    public Optional<LeaseTerms> beat(Service service, NacosInstance nacos, Caller caller) {
+        InstanceKey key = key(service, nacos);
+        LiveInstance held = renew(key, caller) ? registry.get(key) : null;
+        // An imported instance has no version, and a longer lease than its client asks for.
+        return version(held) == 0 || held == null
+                ? Optional.empty()
+                : Optional.of(held.encoded().lease());
+    }
+
+    /** Returns false if the instance has to register again. */
+    public boolean renew(InstanceKey key, Caller caller) {
+        return require(registry.renew(key, OptionalLong.empty(), null, caller)).isSuccess();
+    }
+
+    /** Registers an ephemeral instance with a new version, and returns it with that version. */
+    public Instance registerVersion(Instance instance, Caller caller) {
+        Instance versioned = newer(instance);
+        require(write(versioned, Mode.EPHEMERAL, caller));
+        return versioned;
+    }
+
+    /** Whether no other registration has replaced this one, as far as this node knows. */
+    public boolean isLatest(Instance versioned) {
+        return version(registry.get(versioned.key())) == versioned.lastDirtyTimestamp();
+    }
+
+    /** Cancels an ephemeral instance, unless another registration has replaced it. */
+    public void cancelVersion(Instance versioned, Caller caller) {
+        Precondition unchanged = new Precondition.Registered(versioned.lastDirtyTimestamp());
+        Outcome outcome = apply(new Change.Cancel(versioned.key(), Mode.EPHEMERAL, unchanged), caller);
+        boolean isReplaced = outcome instanceof Outcome.Refused refused
+                && (refused.reason() == Outcome.Reason.PRECONDITION_FAILED
+                        || refused.reason() == Outcome.Reason.WRONG_MODE);
+        if (!isReplaced) {
+            require(outcome);
+        }
+    }
+
+    private Instance newer(Instance instance) {
+        long held = Math.min(version(registry.get(instance.key())), Long.MAX_VALUE - 1);
+        return instance.withLastDirtyTimestamp(Math.max(wall.millis(), held + 1));
+    }
+
+    private static long version(@Nullable LiveInstance held) {
+        return held == null ? 0 : held.encoded().lastDirtyTimestamp();
+    }
+
+    private static Mode mode(NacosInstance instance) {
+        return instance.ephemeral() ? Mode.EPHEMERAL : Mode.PERSISTENT;
+    }
+
+    private Outcome write(Instance instance, Mode mode, Caller caller) {
+        return apply(new Change.Register(instance, mode).settingStatus(), caller);
+    }
+
+    /** Applies a change, and audits it if an operator makes it. */
+    private Outcome apply(Change change, Caller caller) {
+        Outcome outcome = registry.apply(change, caller);
+        Identity identity = caller.identity();
+        if (audit != null && identity != null && identity.has(Role.OPERATE) && caller.address() != null) {
+            AuditLog.Sender sender = new AuditLog.Sender(caller.address(), identity.name());
+            String request = (change instanceof Change.Cancel ? "Nacos deregistration of " : "Nacos registration of ")
+                    + change.key();
+            var unused = outcome.settled()
+                    .thenAccept(settled -> audit.changed(
+                            sender, request, settled instanceof Outcome.Refused refused ? refused.why() : "done"));
+        }
+        return outcome;
+    }
+
+    private static CompletableFuture<Void> settle(Outcome outcome) {
+        return outcome.settled().thenAccept(Naming::require);
+    }
+
+    private static Outcome require(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Refused refused)) {
+            return outcome;
+        }
+        Code code =
+                switch (refused.reason()) {
+                    case FORBIDDEN -> Code.FORBIDDEN;
+                    case WRONG_MODE, PRECONDITION_FAILED -> Code.INVALID;
+                    case NOT_READY -> Code.NOT_READY;
+                    case FULL, NO_QUORUM, IN_DOUBT, DISK_FULL, NO_STORE -> Code.UNAVAILABLE;
+                };
+        String doubt = refused.reason() == Outcome.Reason.IN_DOUBT ? "; the change may still happen" : "";
+        throw new NacosException(code, refused.why() + doubt);
+    }
+}

@@ -1,0 +1,19 @@
+package io.rollcall.server.protocol.nacos.push;
+
+import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
+import java.net.InetAddress;
+
+/** The network path to one subscriber. No method blocks. */
+public interface PushChannel {
+    InetAddress address();
+
+    /** False while earlier messages wait for the network. */
+    boolean isReady();
+
+    /** Sends a listing. The client repeats {@code id} in its acknowledgement. */
+    void push(long id, ServiceQuery query, Listing listing);
+
+    /** The client has acknowledged nothing for {@code limits.watcher-lag}, and has lost its subscriptions. */
+    void disconnect();
+}

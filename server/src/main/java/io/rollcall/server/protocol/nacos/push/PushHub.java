@@ -1,0 +1,198 @@
+package io.rollcall.server.protocol.nacos.push;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.protocol.nacos.naming.ClientMemory;
+import io.rollcall.server.protocol.nacos.naming.Listings;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.push.Subscriber.Subscription;
+import io.rollcall.server.registry.watch.Audience;
+import io.rollcall.server.registry.watch.WatchHub;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the changes of the registry to the {@link Subscriber}s. Thread-safe. All pushes run on one loop. */
+public final class PushHub implements Audience {
+    private static final Logger log = LoggerFactory.getLogger(PushHub.class);
+
+    /** Wait of a push for which the heap budget has no room. */
+    private static final Duration RETRY = Duration.ofMillis(50);
+
+    final Listings listings;
+    final ClientMemory memory;
+    private final Loop loop;
+    private final WatchHub watches;
+    private final long lagTicks;
+
+    /** By the stored name of the application. */
+    private final Map<String, Set<Subscription>> index = new ConcurrentHashMap<>();
+
+    private final Set<Subscriber> subscribers = ConcurrentHashMap.newKeySet();
+
+    private final Set<String> changed = ConcurrentHashMap.newKeySet();
+    private final Set<Subscriber> resumed = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    /** Confined to the loop. */
+    private final Set<Subscriber> waitingForRoom = new LinkedHashSet<>();
+
+    private final LongAdder subscriptions = new LongAdder();
+    private final LongAdder pushes = new LongAdder();
+    private final LongAdder lagged = new LongAdder();
+
+    public PushHub(Config config, Listings listings, ClientMemory memory, WatchHub watches, Loop loop) {
+        this.lagTicks = config.get(Keys.LIMIT_WATCHER_LAG).toSeconds();
+        this.watches = watches;
+        this.listings = listings;
+        this.memory = memory;
+        this.loop = loop;
+    }
+
+    public Subscriber subscriber(PushChannel channel) {
+        return new Subscriber(this, channel);
+    }
+
+    /** Notes a change. It runs under the locks of the writer. */
+    public void changed(InstanceKey key) {
+        if (index.containsKey(key.app()) && changed.add(key.app())) {
+            schedule();
+        }
+    }
+
+    void resume(Subscriber subscriber) {
+        resumed.add(subscriber);
+        schedule();
+    }
+
+    private void schedule() {
+        if (isScheduled.compareAndSet(false, true)) {
+            loop.execute(this::flush);
+        }
+    }
+
+    private void flush() {
+        isScheduled.set(false);
+        drain(changed, application -> index.getOrDefault(application, Set.of()).forEach(Subscription::changed));
+        drain(resumed, Subscriber::pushDue);
+    }
+
+    /** Removes each element before its action, so that adding it meanwhile causes another action. */
+    private static <T> void drain(Set<T> noted, Consumer<T> action) {
+        for (T element : List.copyOf(noted)) {
+            noted.remove(element);
+            action.accept(element);
+        }
+    }
+
+    /** Must run on the loop once a second. */
+    public void tick() {
+
+        subscribers.forEach(subscriber -> subscriber.tick(lagTicks));
+    }
+
+    /** Counts a push until its acknowledgement. A single push may exceed the budget: it could never be sent otherwise. */
+    boolean tryTakeUnread(Subscriber subscriber, int bytes) {
+        HeapBudget budget = memory.budget();
+        if (budget.used(Share.UNREAD_FRAMES) > 0 && budget.room(Share.UNREAD_FRAMES) < bytes) {
+            if (waitingForRoom.isEmpty()) {
+                loop.after(RETRY, () -> {
+                    waitingForRoom.forEach(this::resume);
+                    waitingForRoom.clear();
+                });
+            }
+            waitingForRoom.add(subscriber);
+            return false;
+        }
+        budget.take(Share.UNREAD_FRAMES, bytes);
+        pushes.increment();
+        return true;
+    }
+
+    /** A client counts as one watcher, however many services it subscribes to. */
+    void join(Subscriber subscriber) {
+        watches.reserve(subscriber.address()).ifPresent(why -> {
+            throw new NacosException(NacosException.Code.UNAVAILABLE, why);
+        });
+        subscribers.add(subscriber);
+    }
+
+    void leave(Subscriber subscriber) {
+        subscribers.remove(subscriber);
+        watches.release(subscriber.address());
+    }
+
+    void index(Subscription subscription) {
+        index.compute(subscription.query.service().stored(), (application, before) -> {
+            Set<Subscription> all = before == null ? ConcurrentHashMap.newKeySet(1) : before;
+            all.add(subscription);
+            return all;
+        });
+        subscriptions.increment();
+    }
+
+    void unindex(Subscription subscription) {
+        index.computeIfPresent(subscription.query.service().stored(), (application, all) -> {
+            all.remove(subscription);
+            return all.isEmpty() ? null : all;
+        });
+        subscriptions.decrement();
+    }
+
+    void lagged() {
+        lagged.increment();
+        log.warn("disconnected a Nacos subscriber that acknowledged no push within limits.watcher-lag");
+    }
+
+    @Override
+    public int watchers() {
+        return subscribers.size();
+    }
+
+    @Override
+    public CompletableFuture<Delivery> whenDelivered(Duration atMost) {
+        CompletableFuture<Delivery> result = new CompletableFuture<>();
+        long until = loop.nanos() + atMost.toNanos();
+        loop.execute(() -> {
+            flush();
+            check(new HashSet<>(subscribers), subscribers.size(), until, result);
+        });
+        return result;
+    }
+
+    private void check(Set<Subscriber> behind, int all, long until, CompletableFuture<Delivery> result) {
+        behind.removeIf(Subscriber::isCurrent);
+        if (behind.isEmpty() || loop.nanos() >= until) {
+            result.complete(new Delivery(Math.max(0, all - behind.size()), behind.size()));
+        } else {
+            loop.after(Duration.ofMillis(20), () -> check(behind, all, until, result));
+        }
+    }
+
+    public long subscriptions() {
+        return subscriptions.sum();
+    }
+
+    public long pushes() {
+        return pushes.sum();
+    }
+
+    /** The number of subscribers that were disconnected because they stayed behind. */
+    public long laggards() {
+        return lagged.sum();
+    }
+}

@@ -1,0 +1,15 @@
+package io.rollcall.server.registry.watch;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** The subscribers of a protocol that pushes changes by itself. A drain waits for them as for watchers. Thread-safe. */
+public interface Audience {
+    /** The subscribers that have received everything, and those that have not in time. */
+    record Delivery(int watchers, int behind) {}
+
+    int watchers();
+
+    /** Completes once all subscribers have received every change that reads include now, or after {@code atMost}. */
+    CompletableFuture<Delivery> whenDelivered(Duration atMost);
+}

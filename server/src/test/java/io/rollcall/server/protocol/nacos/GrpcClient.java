@@ -1,0 +1,202 @@
+package io.rollcall.server.protocol.nacos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.protocol.nacos.grpc.Payload;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
+
+/** A light Nacos client with one connection. It does nothing by itself, not even acknowledge a push. */
+final class GrpcClient implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PATIENCE_SECONDS = 60;
+
+    /** Completes when the node has ended the stream or the connection; with the reason, or with the empty text. */
+    final CompletableFuture<String> ended = new CompletableFuture<>();
+
+    String token = "";
+    String namespace = "";
+
+    private final ManagedChannel channel;
+    private final BlockingQueue<Payload> received = new LinkedBlockingQueue<>();
+    private @Nullable StreamObserver<byte[]> stream;
+
+    /** Connects without a set-up. */
+    GrpcClient(int nacosPort, @Nullable SslContext tls) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), nacosPort + 1_000))
+                .directExecutor()
+                .disableRetry();
+        channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
+    }
+
+    /** Sets the connection up as clients from 2.3 on do. */
+    GrpcClient setUp() {
+        send("ConnectionSetupRequest", "{'abilityTable':{}}");
+        assertThat(next("SetupAckRequest")
+                        .at("/abilityTable/supportPersistentInstanceByGrpc")
+                        .asBoolean())
+                .isTrue();
+        return this;
+    }
+
+    /** Sends a message on the stream. Here and below, JSON has single quotes. */
+    void send(String type, String json) {
+        send(encode(type, json));
+    }
+
+    void send(byte[] message) {
+        if (stream == null) {
+            stream = ClientCalls.asyncBidiStreamingCall(
+                    channel.newCall(Payload.STREAM, CallOptions.DEFAULT), new StreamObserver<>() {
+                        @Override
+                        public void onNext(byte[] next) {
+                            received.add(Payload.decode(next));
+                        }
+
+                        @Override
+                        public void onError(Throwable failure) {
+                            ended.complete(String.valueOf(failure.getMessage()));
+                        }
+
+                        @Override
+                        public void onCompleted() {
+                            ended.complete("");
+                        }
+                    });
+        }
+        stream.onNext(message);
+    }
+
+    private byte[] encode(String type, String json) {
+        return new Payload(type, token, json.replace('\'', '"').getBytes(UTF_8)).encode();
+    }
+
+    JsonNode ask(String type, String json) {
+        return ask(encode(type, json));
+    }
+
+    JsonNode ask(byte[] message) {
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return parse(Payload.decode(ClientCalls.blockingUnaryCall(channel, Payload.REQUEST, options, message)));
+    }
+
+    /** Sends a request about a service, which may have the form {@code GROUP@@name}. */
+    JsonNode ask(String type, String service, String fields) {
+        return ask(
+                type,
+                "{'namespace':'" + namespace + "','serviceName':'" + service + "'"
+                        + (fields.isEmpty() ? "" : "," + fields) + "}");
+    }
+
+    static String instance(int port, String fields) {
+        return "{'ip':'10.0.0.1','port':" + port + (fields.isEmpty() ? "" : "," + fields) + "}";
+    }
+
+    JsonNode tryRegister(String service, int port, String fields) {
+        return ask("InstanceRequest", service, "'type':'registerInstance','instance':" + instance(port, fields));
+    }
+
+    void register(String service, int port, String fields) {
+        succeeded(tryRegister(service, port, fields));
+    }
+
+    void deregister(String service, int port, String fields) {
+        succeeded(ask("InstanceRequest", service, "'type':'deregisterInstance','instance':" + instance(port, fields)));
+    }
+
+    JsonNode subscribe(String service) {
+        return succeeded(ask("SubscribeServiceRequest", service, "'subscribe':true"))
+                .path("serviceInfo");
+    }
+
+    JsonNode query(String service, String fields) {
+        return succeeded(ask("ServiceQueryRequest", service, fields)).path("serviceInfo");
+    }
+
+    /** Returns once the node has read all earlier messages, and this client all that the node had sent before. */
+    void healthCheck() {
+        succeeded(ask("HealthCheckRequest", "{}"));
+    }
+
+    /** Waits for the next request of the node. */
+    JsonNode next(String type) {
+        await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> !received.isEmpty());
+        Payload next = received.remove();
+        assertThat(next.type()).isEqualTo(type);
+        return parse(next);
+    }
+
+    /** Waits for a push, acknowledges it, and returns its service. */
+    JsonNode nextPush() {
+        JsonNode push = next("NotifySubscriberRequest");
+        acknowledge(push);
+        return push.path("serviceInfo");
+    }
+
+    void acknowledge(JsonNode push) {
+        send(
+                "NotifySubscriberResponse",
+                "{'resultCode':200,'requestId':'" + push.path("requestId").asText() + "'}");
+        healthCheck();
+    }
+
+    /** The types of the node's requests that the test has not taken. */
+    List<String> unread() {
+        healthCheck();
+        return received.stream().map(Payload::type).toList();
+    }
+
+    static JsonNode succeeded(JsonNode answer) {
+        assertThat(answer.path("resultCode").asInt()).as("%s", answer).isEqualTo(200);
+        return answer;
+    }
+
+    static void assertRefused(JsonNode answer, int errorCode, String words) {
+        assertThat(answer.path("errorCode").asInt()).as("%s", answer).isEqualTo(errorCode);
+        assertThat(answer.path("resultCode").asInt()).isEqualTo(500);
+        assertThat(answer.path("message").asText()).contains(words);
+    }
+
+    static List<Integer> ports(JsonNode service) {
+        assertThat(service.path("hosts").isArray()).as("%s", service).isTrue();
+        return service.path("hosts").findValues("port").stream()
+                .map(JsonNode::asInt)
+                .toList();
+    }
+
+    private static JsonNode parse(Payload payload) {
+        try {
+            return JSON.readTree(payload.body());
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}
