@@ -28,7 +28,9 @@ public final class AccessControl {
         audit = new AuditLog(environment::nanos);
         unsecured = new UnsecuredCallers(environment::nanos);
         AccessFile first = read(file);
-        credentials = new Credentials(first, environment.loop("passwords"));
+        LoginTokens tokens =
+                new LoginTokens(config.get(Keys.CLUSTER_SECRET_FILE), environment.wall(), environment.random());
+        credentials = new Credentials(first, environment.loop("passwords"), tokens);
         reloads = new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace);
         vips = new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered);
         admitsAnonymous = config.get(Keys.ACCESS_ANONYMOUS).equals("all");

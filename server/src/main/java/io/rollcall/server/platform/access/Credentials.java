@@ -14,9 +14,11 @@ public final class Credentials {
 
     private volatile KnownCallers known;
     private final PasswordChecks passwords;
+    private final LoginTokens tokens;
 
     /** @param passwordThread is busy for a tenth of a second with each chosen password */
-    Credentials(AccessFile file, Loop passwordThread) {
+    Credentials(AccessFile file, Loop passwordThread, LoginTokens tokens) {
+        this.tokens = tokens;
         known = new KnownCallers(file);
         passwords = new PasswordChecks(() -> known, passwordThread);
     }
@@ -45,6 +47,10 @@ public final class Credentials {
             if (entry != null) {
                 now.remember(hash, entry);
             }
+        }
+        if (entry == null && sent.name() == null) {
+            // A token ends, so it is not remembered.
+            entry = tokens.owner(sent.secret(), now);
         }
         if (entry != null) {
             return CompletableFuture.completedFuture(new Verdict.Known(entry));
@@ -92,5 +98,10 @@ public final class Credentials {
     /** Whether the access file still has the name and secret of a line. */
     public boolean isCurrent(AccessFile.Entry entry) {
         return known.current(entry) != null;
+    }
+
+    /** Creates a Bearer token that has the rights of a line for some hours. */
+    public String loginToken(AccessFile.Entry entry) {
+        return tokens.issue(entry);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,11 @@ final class KnownCallers {
     private void add(Identity identity) {
 
         identities.add(identity);
+    }
+
+    Stream<AccessFile.Entry> entries() {
+        return Stream.concat(
+                generated.values().stream(), chosen.values().stream().flatMap(List::stream));
     }
 
     boolean hasName(String name) {

@@ -45,13 +45,17 @@ public record ClusterResource(
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response cluster() {
+        return Documents.response(document());
+    }
+
+    public ClusterDocument document() {
         ClusterReport report = current.get();
         ClusterView view = report.view();
         List<ClusterDocument.MissingLink> missing = report.missing().stream()
                 .map(link ->
                         new ClusterDocument.MissingLink(link.what(), link.node(), link.link(), link.why(), link.look()))
                 .toList();
-        return Documents.response(new ClusterDocument(
+        return new ClusterDocument(
                 view.self().name(),
                 view.self().incarnation(),
                 view.ready(),
@@ -68,7 +72,7 @@ public record ClusterResource(
                 heap(),
                 Math.max(0, maxInstances - registry.size()),
                 warnings(report),
-                new TreeMap<>(view.counters())));
+                new TreeMap<>(view.counters()));
     }
 
     private ClusterDocument.Heap heap() {

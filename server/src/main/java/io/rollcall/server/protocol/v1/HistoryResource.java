@@ -39,15 +39,23 @@ public record HistoryResource(InstanceHistory history, String node) {
     }
 
     Response response(List<EventOf> events, Request request) {
+        return Documents.response(document(events, showsAuthors(request)));
+    }
+
+    /** Whether the sender of a request may see who caused an event. */
+    public static boolean showsAuthors(Request request) {
         Identity sender = Admission.identity(request.getRequest());
-        boolean showsAuthors = sender == null || sender.has(Role.OPERATE);
-        return Documents.response(new HistoryDocument(
+        return sender == null || sender.has(Role.OPERATE);
+    }
+
+    public HistoryDocument document(List<EventOf> events, boolean showsAuthors) {
+        return new HistoryDocument(
                 node,
                 Instant.ofEpochMilli(history.startedAt()).toString(),
                 showsAuthors,
                 events.stream()
                         .map(each -> event(each.key(), each.event(), showsAuthors))
-                        .toList()));
+                        .toList());
     }
 
     private HistoryDocument.Event event(InstanceKey key, InstanceEvent event, boolean showsAuthor) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the responses that show one instance, with the state of its health check. */
-record InstanceResponses(Registry registry, RegistryReader reader) {
+public record InstanceResponses(Registry registry, RegistryReader reader) {
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
     Response response(InstanceKey key, Optional<Mode> wanted, @Nullable String ifNoneMatch) {
         PersistentEntry entry = registry.entry(key);
@@ -44,8 +44,12 @@ record InstanceResponses(Registry registry, RegistryReader reader) {
     }
 
     private Response show(LiveInstance held, @Nullable PersistentEntry entry) {
+        return Documents.response(document(held, entry));
+    }
+
+    public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {
         InstanceStatus health = registry.health(held.key());
-        return Documents.response(new InstanceDocument(
+        return new InstanceDocument(
                 entry == null ? "ephemeral" : "persistent",
                 entry == null ? null : entry.version(),
                 held.status().name(),
@@ -53,7 +57,7 @@ record InstanceResponses(Registry registry, RegistryReader reader) {
                 held.encoded().status().name(),
                 health == null ? null : health.name(),
                 registry.check(held.key()).map(InstanceResponses::check).orElse(null),
-                new POJONode(new RawValue(new String(reader.entity(held), StandardCharsets.UTF_8)))));
+                new POJONode(new RawValue(new String(reader.entity(held), StandardCharsets.UTF_8))));
     }
 
     private static InstanceDocument.HealthCheck check(CheckState check) {

@@ -21,6 +21,10 @@ public record ProtectionResource(Registry registry) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response protection() {
+        return Documents.response(document());
+    }
+
+    public ProtectionDocument document() {
         Protection now = registry.protection();
         List<ProtectionDocument.SilentNode> silent = now.silentHomes().stream()
                 .map(home -> new ProtectionDocument.SilentNode(
@@ -30,12 +34,12 @@ public record ProtectionResource(Registry registry) {
                         home.reason(),
                         held(home.held())))
                 .toList();
-        return Documents.response(new ProtectionDocument(
+        return new ProtectionDocument(
                 now.active(),
                 now.active() ? Instant.ofEpochMilli(now.sinceMillis()).toString() : null,
                 now.active() ? now.reason() : null,
                 held(now.held()),
-                silent));
+                silent);
     }
 
     private static List<ProtectionDocument.Held> held(List<InstanceKey> keys) {

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,9 @@ public final class InstanceHistory {
 
     private static final int MOST_PER_INSTANCE = 16;
 
+    /** The size of {@link #latest}. It takes 56 bytes for each instance, and has none that is forgotten. */
+    static final int MOST_LATEST = 1_000;
+
     /** Within one millisecond, the numbers of the writes tell the order. */
     private static final Comparator<InstanceEvent> IN_ORDER = Comparator.comparingLong(InstanceEvent::atMillis)
             .thenComparing(InstanceEvent::write, Comparator.nullsFirst(Comparator.comparingLong(Dot::seq)));
@@ -48,6 +53,9 @@ public final class InstanceHistory {
     private final Map<Shelf, Map<InstanceKey, List<InstanceEvent>>> shelves = new EnumMap<>(Shelf.class);
 
     private final RecentInstances recent;
+
+    /** The instances with the newest events, oldest first. */
+    private final Set<InstanceKey> latest = new LinkedHashSet<>();
 
     private int size;
     private final AtomicLong bytes = new AtomicLong();
@@ -62,7 +70,8 @@ public final class InstanceHistory {
         DECIDED;
 
         static Shelf of(List<InstanceEvent> events) {
-            boolean isGone = last(events).type().isEnd();
+            EventType type = last(events).type();
+            boolean isGone = type.isEnd() || type == EventType.HIDDEN;
             for (InstanceEvent event : events) {
                 if (event.type().isDecision()) {
                     return isGone ? GONE_BY_DECISION : DECIDED;
@@ -121,6 +130,34 @@ public final class InstanceHistory {
         return all.subList(Math.max(0, all.size() - MOST_PER_APPLICATION), all.size());
     }
 
+    /**
+     * Returns all events of the instances that changed last, oldest first.
+     *
+     * @param app adds the instances of this application that came or went last
+     */
+    public List<EventOf> latest(@Nullable String app) {
+        Set<InstanceKey> keys;
+        synchronized (this) {
+            keys = new LinkedHashSet<>(latest);
+            keys.addAll(app == null ? List.of() : recent.of(app));
+        }
+        return keys.stream()
+                .filter(key -> app == null || key.app().equals(app))
+                .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
+                .sorted(Comparator.comparing(EventOf::event, IN_ORDER))
+                .toList();
+    }
+
+    /** Returns the last event of each instance that is gone or hidden. */
+    public synchronized List<EventOf> gone() {
+        forgetOld();
+        List<EventOf> gone = new ArrayList<>();
+        for (Shelf shelf : List.of(Shelf.GONE, Shelf.GONE_BY_DECISION)) {
+            shelf(shelf).forEach((key, events) -> gone.add(new EventOf(key, last(events))));
+        }
+        return gone;
+    }
+
     synchronized int size() {
         return size;
     }
@@ -163,6 +200,11 @@ public final class InstanceHistory {
         List<InstanceEvent> now = before.isEmpty() ? List.of(event) : with(before, event);
         count(key, now, 1);
         shelf(Shelf.of(now)).put(key, now);
+        latest.remove(key);
+        latest.add(key);
+        if (latest.size() > MOST_LATEST) {
+            latest.remove(latest.iterator().next());
+        }
         if (event.type().isComingOrGoing()) {
             recent.add(key);
         }
@@ -264,6 +306,7 @@ public final class InstanceHistory {
         var oldest = instances.next();
         count(oldest.getKey(), oldest.getValue(), -1);
         recent.remove(oldest.getKey());
+        latest.remove(oldest.getKey());
         instances.remove();
     }
 

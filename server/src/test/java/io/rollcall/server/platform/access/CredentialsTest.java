@@ -7,7 +7,10 @@ import java.net.InetAddress;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +35,8 @@ class CredentialsTest {
             .with(entry("kiosk", OTHER_PASSWORD));
 
     private final ManualLoop loop = new ManualLoop();
-    private final Credentials credentials = new Credentials(FILE, loop);
+    private final Credentials credentials = new Credentials(
+            FILE, loop, new LoginTokens(Optional.empty(), () -> Instant.EPOCH, new SplittableRandom(1)));
 
     private static AccessFile.Entry entry(String name, Secret secret) {
         return new AccessFile.Entry(Identity.parse(name, "read"), secret);

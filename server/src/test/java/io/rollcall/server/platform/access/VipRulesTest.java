@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Vips;
 import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.testkit.ManualLoop;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +25,9 @@ class VipRulesTest {
                 Identity.parse("clients", "register=*,**"))) {
             file = file.with(new AccessFile.Entry(each, GeneratedSecret.of(each.toString())));
         }
-        return new VipRules(isStrict, new Credentials(file, new ManualLoop()), List.of("STOCK", "ORDERS-EU")::contains);
+        LoginTokens tokens = new LoginTokens(Optional.empty(), () -> Instant.EPOCH, new SplittableRandom(1));
+        return new VipRules(
+                isStrict, new Credentials(file, new ManualLoop(), tokens), List.of("STOCK", "ORDERS-EU")::contains);
     }
 
     @ParameterizedTest

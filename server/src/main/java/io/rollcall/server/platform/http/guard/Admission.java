@@ -4,6 +4,7 @@ import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.glassfish.grizzly.Grizzly;
@@ -55,5 +56,15 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
         return () -> admission == null
                 || admission.entry == null
                 || admission.access.credentials().isCurrent(admission.entry);
+    }
+
+    /** Creates a token for the sender; empty unless it sent a name and a secret, so that no token prolongs itself. */
+    public static Optional<String> loginToken(HttpRequestPacket request) {
+        Admission admission = of(request);
+        return admission == null
+                        || admission.entry == null
+                        || AccessJournal.claimedName(request, admission.access).isEmpty()
+                ? Optional.empty()
+                : Optional.of(admission.access.credentials().loginToken(admission.entry));
     }
 }

@@ -1,7 +1,9 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.server.platform.http.route.Route;
 import java.util.Map;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.Header;
 
 /** The header of a 401 answer that names how to log in. */
 public final class LoginChallenge {
@@ -19,5 +21,14 @@ public final class LoginChallenge {
     static Map<String, String> to(HttpRequestPacket request) {
         boolean isScript = "XMLHttpRequest".equalsIgnoreCase(request.getHeader("X-Requested-With"));
         return Map.of(HEADER, isScript ? TOKEN : PASSWORD);
+    }
+
+    /** Whether a browser opens the page, which contains no data and has a login form of its own. */
+    static boolean isLeftToThePage(Route route, HttpRequestPacket request) {
+        if (!route.label().equals("GET ")) {
+            return false;
+        }
+        String accepted = request.getHeader(Header.Accept);
+        return accepted != null && accepted.startsWith("text/html");
     }
 }
