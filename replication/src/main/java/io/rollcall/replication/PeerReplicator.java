@@ -269,6 +269,14 @@ public final class PeerReplicator {
         writes.onAcknowledged(listener);
     }
 
+    /** Brings the links in {@link #view} up to date, which are otherwise as old as the last round. Then runs the task on the loop. */
+    public void refreshView(Runnable then) {
+        loop.execute(() -> {
+            refreshView();
+            then.run();
+        });
+    }
+
     private void refreshView() {
         peers = links.view();
     }

@@ -59,7 +59,7 @@ public interface NodeContext extends NodeState {
 
     Peers peers();
 
-    /** Builds the report of the cluster. It reads every lease. */
+    /** Builds the report of the cluster. It reads every lease, and may wait for a second. */
     ClusterReport report();
 
     /** Adds the metrics of all features. */

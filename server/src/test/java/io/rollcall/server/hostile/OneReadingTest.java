@@ -3,7 +3,7 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
@@ -28,12 +28,12 @@ class OneReadingTest {
     /** A chunked body up to its trailers. */
     private static final String CHUNKS = Integer.toHexString(DOCUMENT.length()) + "\r\n" + DOCUMENT + "\r\n0\r\n";
 
-    private final SteeredNode node;
+    private final LocalNode node;
     private final InstanceKey stays;
     private final HttpConnection connection;
 
     OneReadingTest(boolean lane) throws IOException {
-        node = SteeredNode.of(Map.of("shutdown.grace", "30s"), lane);
+        node = LocalNode.of(Map.of("shutdown.grace", "30s"), lane);
         stays = node.register("A", "stays");
         connection = new HttpConnection(node.port());
         connection.socket().setTcpNoDelay(true);
@@ -86,7 +86,7 @@ class OneReadingTest {
     /** The connection stays open until the client has read the answer. */
     @Test
     void nothing_runs_behind_a_closing_request_whose_answer_is_still_unread() throws IOException {
-        node.register(SteeredNode.instance("LARGE", "l-1").withMoreMetadata(Map.of("text", "x".repeat(200_000))));
+        node.register(LocalNode.instance("LARGE", "l-1").withMoreMetadata(Map.of("text", "x".repeat(200_000))));
         try (HttpConnection slow = new HttpConnection(node.port(), 4_096)) {
             slow.send("GET /eureka/apps/LARGE HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n" + CANCEL);
             Eventually.until(slow::hasInput);

@@ -2,8 +2,8 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.RunningNode;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -88,7 +88,7 @@ class OverloadTest {
     void incomplete_large_bodies_leave_room_for_small_ones_and_release_theirs_at_the_end() throws IOException {
         InstanceBody body = InstanceBody.up("KEPT", "large").with("metadata", Map.of("text", "x".repeat(120_000)));
         RawRequest large = RawRequest.json("POST", BadRequest.APP, body);
-        try (SteeredNode node = SteeredNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=60s")) {
+        try (LocalNode node = LocalNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=60s")) {
             // Bodies may use 4.8 MiB of this heap. That is enough for 44 of these, which each need 112 KiB more than a
             // small one.
             sendIncomplete(node.port(), large, 56);

@@ -13,12 +13,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,24 +40,24 @@ class ReadinessTest {
         busy.stubFor(any(anyUrl()).willReturn(serviceUnavailable()));
     }
 
-    private RunningNode node(Map<String, String> more) {
+    private LocalNode node(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("peers", busy.baseUrl());
         settings.put("cluster-secret-file", RollcallProcess.secretFile(folder).toString());
         settings.put("eureka-peers", busy.baseUrl() + "/eureka/");
-        return new RunningNode(settings);
+        return LocalNode.with(settings).start();
     }
 
     @Test
     void every_reason_is_given_with_its_begin_and_the_servers_that_are_missing() {
-        Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        try (RunningNode node = node(Map.of())) {
-            Eventually.asserted(() -> {
+
+        try (LocalNode node = node(Map.of())) {
+            node.time.passUntilAsserted(() -> {
                 HttpAnswer answer = node.get("/health/ready").expectProblem(503, "the first sync has not ended");
                 JsonNode reasons = answer.json().path("reasons");
                 assertThat(reasons.findValuesAsText("cause")).containsExactly("FIRST_SYNC", "EUREKA_SERVERS");
                 for (JsonNode reason : reasons) {
-                    assertThat(Instant.parse(reason.path("since").asText())).isBetween(before, Instant.now());
+                    assertThat(Instant.parse(reason.path("since").asText())).isEqualTo(LocalNode.START);
                     assertThat(reason.path("look").asText()).contains("peers");
                     assertThat(reason.at("/waitingFor/0/address").asText()).startsWith(busy.baseUrl());
                     assertThat(reason.at("/waitingFor/0/why").asText()).contains("503");
@@ -70,7 +68,7 @@ class ReadinessTest {
 
     @Test
     void a_node_with_an_access_file_tells_strangers_no_addresses() {
-        try (RunningNode node = node(new AccessList(folder).settings())) {
+        try (LocalNode node = node(new AccessList(folder).settings())) {
             JsonNode reasons = node.get("/health/ready").expect(503).json().path("reasons");
             assertThat(reasons).hasSize(2);
             assertThat(reasons.toString()).doesNotContain("waitingFor", busy.baseUrl());
@@ -84,10 +82,12 @@ class ReadinessTest {
         logged.list = new CopyOnWriteArrayList<>();
         logged.start();
         log.addAppender(logged);
-        try (RunningNode node = new RunningNode(new WarmUp(Duration.ZERO))) {
-            Eventually.asserted(() -> assertThat(logged.list)
+        try (LocalNode node = new LocalNode()) {
+            node.node.logForOperator();
+            node.pass(Duration.ofSeconds(3));
+            assertThat(logged.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
-                    .containsExactly("this node is ready for clients"));
+                    .containsExactly("this node is ready for clients");
             node.get("/health/ready").expect(200);
         } finally {
             log.detachAppender(logged);

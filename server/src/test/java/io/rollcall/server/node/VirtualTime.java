@@ -2,6 +2,7 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,6 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +33,8 @@ public final class VirtualTime implements InstantSource {
 
     private static final Logger log = LoggerFactory.getLogger(VirtualTime.class);
 
+    private static final long LONGEST_WAIT_MILLIS = 80_000;
+
     private record Due(long atNanos, long number, VirtualLoop loop, Runnable task) {}
 
     private final ConcurrentSkipListSet<Due> timers =
@@ -40,8 +46,7 @@ public final class VirtualTime implements InstantSource {
 
     private final Instant start;
     private volatile long nanos;
-    /** The thread that moves the clock now. It runs the tasks that it causes, which saves two switches of threads each. */
-    private volatile @Nullable Thread mover;
+    private volatile Predicate<String> unanswered = url -> false;
 
     public VirtualTime() {
         this(START);
@@ -64,18 +69,61 @@ public final class VirtualTime implements InstantSource {
     /** Moves the clock. It stands still at each timer until all that follows from the timer is done. */
     public synchronized void pass(Duration duration) {
         long end = nanos + duration.toNanos();
-        mover = Thread.currentThread();
-        try {
+        settle();
+        for (Due due = nextUntil(end); due != null; due = nextUntil(end)) {
+            nanos = Math.max(nanos, due.atNanos);
+            // This thread runs the task, which saves two switches of threads for each tick.
+            due.loop.add(due.task);
             settle();
-            for (Due due = nextUntil(end); due != null; due = nextUntil(end)) {
-                nanos = Math.max(nanos, due.atNanos);
-                due.loop.execute(due.task);
-                settle();
-            }
-            nanos = end;
-        } finally {
-            mover = null;
         }
+        nanos = end;
+    }
+
+    /**
+     * Moves the clock in small steps until the condition holds. It stops before an ordinary lease ends, and then waits for
+     * the condition in real time.
+     */
+    public void passUntil(String what, BooleanSupplier condition) {
+        pass(Duration.ZERO);
+        for (long waited = 0; !condition.getAsBoolean(); ) {
+            if (waited > LONGEST_WAIT_MILLIS) {
+                Eventually.until(what, condition::getAsBoolean);
+                return;
+            }
+            long step = Math.min(500, 10 + waited / 4);
+            pass(Duration.ofMillis(step));
+            waited += step;
+        }
+    }
+
+    public void passUntil(BooleanSupplier condition) {
+        passUntil("the condition", condition);
+    }
+
+    /** Moves the clock until the assertion holds. */
+    public void passUntilAsserted(Runnable assertion) {
+        try {
+            passUntil(() -> holds(assertion));
+        } catch (ConditionTimeoutException never) {
+            assertion.run();
+        }
+    }
+
+    private static boolean holds(Runnable assertion) {
+        try {
+            assertion.run();
+            return true;
+        } catch (AssertionError notYet) {
+            return false;
+        }
+    }
+
+    /**
+     * Names the requests that get no answer, by their URL. The clock waits for the answers to all others, so that no
+     * request times out because the machine is slow.
+     */
+    public void expectNoAnswer(Predicate<String> urls) {
+        unanswered = urls;
     }
 
     private @Nullable Due nextUntil(long end) {
@@ -106,8 +154,11 @@ public final class VirtualTime implements InstantSource {
         }
     }
 
-    /** Stops the clock until the returned task runs. */
-    Runnable hold() {
+    /** Stops the clock for a request, until the returned task runs. */
+    Runnable hold(String url) {
+        if (unanswered.test(url)) {
+            return () -> {};
+        }
         busy.incrementAndGet();
         AtomicBoolean released = new AtomicBoolean();
         return () -> {
@@ -117,14 +168,15 @@ public final class VirtualTime implements InstantSource {
         };
     }
 
-    VirtualLoop loop(String name) {
+    /** Creates a loop, which the caller closes. */
+    public VirtualLoop loop(String name) {
         VirtualLoop loop = new VirtualLoop(name);
         loops.add(loop);
         return loop;
     }
 
     /** A loop on this clock. */
-    final class VirtualLoop implements Loop {
+    public final class VirtualLoop implements Loop, AutoCloseable {
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         private final ThreadLoop thread;
         private volatile boolean closed;
@@ -140,12 +192,15 @@ public final class VirtualTime implements InstantSource {
 
         @Override
         public void execute(Runnable task) {
+            add(task);
+            thread.execute(this::runTasks);
+        }
+
+        private void add(Runnable task) {
             busy.incrementAndGet();
             tasks.add(task);
             if (closed) {
                 dropTasks();
-            } else if (Thread.currentThread() != mover) {
-                thread.execute(this::runTasks);
             }
         }
 
@@ -187,7 +242,8 @@ public final class VirtualTime implements InstantSource {
             }
         }
 
-        void close() {
+        @Override
+        public void close() {
             closed = true;
             loops.remove(this);
             thread.close();

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.Test;
 /** A node that warms up before it is ready: how long that takes, and that nothing is left of it. */
 class WarmUpTest {
 
+    private static LocalNode start(WarmUp warmUp) {
+        return LocalNode.with().feature(warmUp).start();
+    }
+
     private static boolean warmsUp() {
         return Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> thread.getName().equals("warm-up"));
@@ -23,20 +27,21 @@ class WarmUpTest {
 
     @Test
     void a_node_answers_while_it_warms_up_and_says_that_it_is_not_ready_yet() {
-        try (RunningNode node = new RunningNode(new WarmUp(Duration.ofSeconds(3), WarmUp.Load.BOTH_COMPILERS))) {
+        try (LocalNode node = start(new WarmUp(Duration.ofSeconds(3), WarmUp.Load.BOTH_COMPILERS))) {
             HttpAnswer ready = node.get("/health/ready");
 
             assertThat(ready.status()).isEqualTo(503);
             assertThat(ready.text()).contains("warming up");
             node.get("/eureka/apps").expect(200);
-            Eventually.until(() -> node.get("/health/ready").status() == 200);
+            node.pass(Duration.ofSeconds(3));
+            node.get("/health/ready").expect(200);
         }
     }
 
     @Test
     void it_ends_early_once_the_first_compiler_has_compiled_everything() {
         Duration longest = Duration.ofMinutes(10);
-        try (RunningNode node = new RunningNode(new WarmUp(longest, WarmUp.Load.FIRST_COMPILER))) {
+        try (LocalNode node = start(new WarmUp(longest, WarmUp.Load.FIRST_COMPILER))) {
             Eventually.until(() -> node.get("/health/ready").status() == 200);
         }
     }
@@ -73,7 +78,7 @@ class WarmUpTest {
 
     @Test
     void nothing_of_it_is_in_the_registry_nor_on_the_disk() {
-        try (RunningNode node = new RunningNode(new WarmUp(Duration.ofSeconds(2)))) {
+        try (LocalNode node = start(new WarmUp(Duration.ofSeconds(2), new WarmUp.Load(10, 1, true)))) {
             Eventually.until(() -> node.get("/health/ready").status() == 200 && !warmsUp());
 
             assertThat(node.get("/api/v1/applications").text())
@@ -86,14 +91,14 @@ class WarmUpTest {
 
     @Test
     void a_node_without_one_is_ready_at_once() {
-        try (RunningNode node = new RunningNode(new WarmUp(Duration.ZERO))) {
+        try (LocalNode node = start(new WarmUp(Duration.ZERO))) {
             node.get("/health/ready").expect(200);
         }
     }
 
     @Test
     void a_node_that_is_closed_ends_its_warm_up() {
-        RunningNode node = new RunningNode(new WarmUp(Duration.ofSeconds(25), WarmUp.Load.BOTH_COMPILERS));
+        LocalNode node = start(new WarmUp(Duration.ofSeconds(25), WarmUp.Load.BOTH_COMPILERS));
         assertThat(warmsUp()).isTrue();
         node.close();
 
@@ -102,8 +107,8 @@ class WarmUpTest {
 
     @Test
     void what_it_asks_is_answered_well_again_and_again() throws IOException {
-        try (RunningNode node = new RunningNode()) {
-            try (WarmUpClient client = new WarmUpClient(node.port(), Duration.ofSeconds(10))) {
+        try (LocalNode node = new LocalNode()) {
+            try (WarmUpClient client = new WarmUpClient(node.port(), Duration.ofMinutes(1))) {
                 int answered = 0;
                 for (int i = 0; i < 200; i++) {
                     answered += client.sendRound(2);

@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,8 @@ final class Membership implements Feature.Part, Peers {
 
     /** A waiting write takes about 200 bytes, so the lane of a slow peer takes at most a fortieth of the heap. */
     private static final int HEAP_BYTES_PER_OUTBOX_WRITE = 8_192;
+
+    private static final long REPORT_WAIT_MILLIS = 1_000;
 
     private static final Set<ClusterView.Link> UNHEARD =
             EnumSet.of(ClusterView.Link.NEW, ClusterView.Link.DOWN, ClusterView.Link.ONE_WAY);
@@ -192,6 +195,15 @@ final class Membership implements Feature.Part, Peers {
 
     @Override
     public ClusterReport addTo(ClusterReport report) {
+        CountDownLatch refreshed = new CountDownLatch(1);
+        replicator.refreshView(refreshed::countDown);
+        try {
+            if (!refreshed.await(REPORT_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+                log.debug("the loop of the peers is busy, so the report shows the links of its last round");
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
         return report.withPeers(
                         view(), discovery.states(), config.setting(Keys.PEERS).source())
                 .withCounters(gate == null ? Map.of() : gate.counters());

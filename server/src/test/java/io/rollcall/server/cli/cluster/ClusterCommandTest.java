@@ -34,7 +34,7 @@ class ClusterCommandTest {
 
     private static void assertOnlyTheHomeKnowsTheRenewals(RunningNode home, RunningNode other) {
         home.register(Instances.registered(Instances.up("SHOP", "s-1")));
-        Eventually.until("the other node lists it", () -> other.instance("SHOP", "s-1") != null);
+        Eventually.until("the other node lists it", () -> other.find("SHOP", "s-1") != null);
 
         assertThat(instance("get", home)).contains("lease       renewed ");
         assertThat(instance("get", other)).containsPattern("lease       kept by node a, which listed it [0-9]+s ago\n");

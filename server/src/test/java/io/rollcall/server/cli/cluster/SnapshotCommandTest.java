@@ -9,7 +9,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotCommandTest {
     private static final Map<String, String> METADATA = Map.of("zone", "öst\n\"1\"", "rollcall.check", "tcp");
 
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
     private final Path file;
 
     SnapshotCommandTest(@TempDir Path folder) {
@@ -47,15 +47,15 @@ class SnapshotCommandTest {
         node.close();
     }
 
-    private static InstanceKey persist(SteeredNode at, String id) {
-        return at.persist(SteeredNode.instance("DB", id).withMetadata(METADATA));
+    private static InstanceKey persist(LocalNode at, String id) {
+        return at.persist(LocalNode.instance("DB", id).withMetadata(METADATA));
     }
 
-    private static PersistentEntry entry(SteeredNode at, String id) {
+    private static PersistentEntry entry(LocalNode at, String id) {
         return Objects.requireNonNull(at.store.get(new InstanceKey("DB", id)), id);
     }
 
-    private CommandRun run(SteeredNode at, String command, String... options) {
+    private CommandRun run(LocalNode at, String command, String... options) {
         List<String> words = new ArrayList<>(List.of("snapshot", command, file.toString(), "--at", at.url()));
         words.addAll(List.of(options));
         return CommandRun.of(words.toArray(String[]::new));
@@ -73,14 +73,14 @@ class SnapshotCommandTest {
     void a_new_cluster_gets_the_same_entries() throws IOException {
         persist(node, "db-1");
         node.override(persist(node, "db-2"), InstanceStatus.OUT_OF_SERVICE);
-        node.persist(SteeredNode.instance("DB", "db-3").withStatus(InstanceStatus.DOWN));
+        node.persist(LocalNode.instance("DB", "db-3").withStatus(InstanceStatus.DOWN));
 
         CommandRun saved = run(node, "save");
 
         assertThat(saved.out()).contains("Saved 3 entries to " + file);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
-        try (SteeredNode other = new SteeredNode()) {
+        try (LocalNode other = new LocalNode()) {
             CommandRun restored = run(other, "restore");
 
             assertThat(restored.out()).contains("  3 missing, to be added\n", "Restored 3 entries.");
@@ -99,8 +99,8 @@ class SnapshotCommandTest {
         persist(node, "db-1");
         persist(node, "db-2");
         save();
-        try (SteeredNode few = new SteeredNode("limits.instances=1");
-                SteeredNode small = new SteeredNode()) {
+        try (LocalNode few = new LocalNode("limits.instances=1");
+                LocalNode small = new LocalNode()) {
             HeapBudget budget = small.registry.budget();
             budget.take(Share.REGISTRY, budget.room(Share.REGISTRY) - node.entries.bytes() * 3 / 4);
 
@@ -158,7 +158,7 @@ class SnapshotCommandTest {
         persist(node, "db-1");
         persist(node, "db-2");
         save();
-        try (SteeredNode other = new SteeredNode()) {
+        try (LocalNode other = new LocalNode()) {
             other.register("DB", "db-1");
 
             CommandRun restored = run(other, "restore");
@@ -226,7 +226,7 @@ class SnapshotCommandTest {
         save();
         String text = text();
         Files.writeString(file, text.replaceFirst(part, by == null ? "" : by), StandardCharsets.UTF_8);
-        try (SteeredNode other = new SteeredNode()) {
+        try (LocalNode other = new LocalNode()) {
             CommandRun refused = run(other, "restore");
 
             assertThat(refused.err()).contains("cannot restore " + file + ": " + message);

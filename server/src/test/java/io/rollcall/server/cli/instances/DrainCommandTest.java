@@ -47,7 +47,7 @@ class DrainCommandTest {
                             "SHOP s-1 is out of service. Clients that watch, and know it: 0.",
                             "Others ask from time to time. Wait another 30s before you stop it.");
             assertThat(run.err()).isEmpty();
-            var drained = node.instance("SHOP", "s-1");
+            var drained = node.find("SHOP", "s-1");
             assertThat(drained == null ? null : drained.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             assertThat(CommandRun.of("drain", "SHOP", "s-2", "--at", node.url()).code())
                     .isEqualTo(1);

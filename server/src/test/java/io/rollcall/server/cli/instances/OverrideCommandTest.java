@@ -14,7 +14,7 @@ class OverrideCommandTest {
     private static final String ID = "Bob's \"1\" %2F";
 
     private static InstanceStatus status(RunningNode node) {
-        var instance = node.instance("SHOP", ID);
+        var instance = node.find("SHOP", ID);
         return instance == null ? InstanceStatus.UNKNOWN : instance.status();
     }
 

@@ -41,7 +41,7 @@ class RegisterCommandTest {
     }
 
     private static boolean isRegistered(RunningNode node) {
-        return node.instance("SHOP", "s 1") != null;
+        return node.find("SHOP", "s 1") != null;
     }
 
     @Test
@@ -53,7 +53,7 @@ class RegisterCommandTest {
             try (TestProcess command = register(url, 8_000, "--metadata", "zone=a=b", "--host", "localhost")) {
                 Eventually.until(() -> isRegistered(node));
 
-                LiveInstance shown = node.instance("SHOP", "s 1");
+                LiveInstance shown = node.find("SHOP", "s 1");
                 assertThat(shown).isNotNull();
                 if (shown != null) {
                     assertThat(shown.encoded().instance().metadata()).containsEntry("zone", "a=b");

@@ -48,7 +48,7 @@ class ImportCommandTest {
     }
 
     private Instance held(String app, String id) {
-        LiveInstance live = Objects.requireNonNull(node.instance(app, id), id);
+        LiveInstance live = Objects.requireNonNull(node.find(app, id), id);
         return live.encoded().instance();
     }
 
@@ -80,7 +80,7 @@ class ImportCommandTest {
         assertThat(bring().code()).isZero();
 
         assertThat(held("ORDERS", "o")).isEqualTo(instance);
-        LiveInstance live = Objects.requireNonNull(node.instance("ORDERS", "o"));
+        LiveInstance live = Objects.requireNonNull(node.find("ORDERS", "o"));
         assertThat(live.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(live.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(held("ORDERS", "p").status()).isEqualTo(InstanceStatus.DOWN);
@@ -185,7 +185,7 @@ class ImportCommandTest {
                 .contains("not taken: ORDERS/large: it has 1200", "limits.document-kib allows 1048576")
                 .contains("cannot be read: ORDERS/p70000: port 70000 is out of range 0 to 65535")
                 .contains("1 instance came over, 0 were there alike, 0 were left, 3 did not come.");
-        assertThat(node.instance("ORDERS", "fine")).isNotNull();
+        assertThat(node.find("ORDERS", "fine")).isNotNull();
     }
 
     @Test
@@ -269,7 +269,7 @@ class ImportCommandTest {
         CommandRun run = bring();
 
         assertThat(run.code()).as(run.out() + run.err()).isZero();
-        assertThat(node.instance("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
-        assertThat(node.instance("A?B#C", "ü")).isNotNull();
+        assertThat(node.find("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
+        assertThat(node.find("A?B#C", "ü")).isNotNull();
     }
 }

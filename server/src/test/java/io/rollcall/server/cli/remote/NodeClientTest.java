@@ -146,7 +146,7 @@ class NodeClientTest {
                     .isZero();
             assertThat(CommandRun.of(variables, "diff", own.serviceUrl(), login).code())
                     .isZero();
-            assertThat(own.instance("SHOP", "s-1")).isNotNull();
+            assertThat(own.find("SHOP", "s-1")).isNotNull();
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
@@ -11,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Each answer has a {@code Date} header, whichever class writes it. */
 class AnswerDateTest {
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     @ParameterizedTest
     @ValueSource(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import jakarta.ws.rs.HEAD;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class BrokenChunksTest {
             "",
             "");
 
-    private final SteeredNode node;
+    private final LocalNode node;
     private final Queue<String> traces = new ConcurrentLinkedQueue<>();
     private final Logger ours = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     private final java.util.logging.Logger grizzly = java.util.logging.Logger.getLogger("org.glassfish.grizzly");
@@ -66,7 +67,7 @@ class BrokenChunksTest {
     };
 
     BrokenChunksTest(boolean lane) {
-        node = SteeredNode.of(Map.of(), lane);
+        node = LocalNode.of(Map.of(), lane);
     }
 
     @BeforeEach

@@ -8,6 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -26,20 +27,20 @@ class ForeignVipTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private SteeredNode node(boolean isStrict) {
+    private LocalNode node(boolean isStrict) {
         Map<String, String> settings = new TreeMap<>(
                 new AccessList(folder).add("orders", "register=ORDERS*").settings());
         settings.put("access.strict-vips", Boolean.toString(isStrict));
-        return SteeredNode.of(settings, true);
+        return LocalNode.of(settings, true);
     }
 
     private static String json(String plain, String secure) {
         return new String(
-                EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1").withVips(new Vips(plain, secure))),
+                EurekaJson.registration(LocalNode.instance("ORDERS", "o-1").withVips(new Vips(plain, secure))),
                 StandardCharsets.UTF_8);
     }
 
-    private static HttpAnswer send(SteeredNode node, String method, String path, String body) {
+    private static HttpAnswer send(LocalNode node, String method, String path, String body) {
         String type = body.startsWith("<") ? "application/xml" : "application/json";
         return node.send(method, path, body, "Content-Type", type, "Authorization", AccessList.basic("orders"));
     }
@@ -49,7 +50,7 @@ class ForeignVipTest {
         String xml = "<instance><instanceId>o-1</instanceId><app>ORDERS</app><hostName>h</hostName>"
                 + "<ipAddr>10.0.0.1</ipAddr><dataCenterInfo><name>MyOwn</name></dataCenterInfo>"
                 + "<vipAddress>orders,Payment</vipAddress></instance>";
-        try (SteeredNode node = node(true)) {
+        try (LocalNode node = node(true)) {
             for (String query : List.of("", "?ephemeral=false")) {
                 List<HttpAnswer> answers = List.of(
                         send(node, "POST", EUREKA + query, json("orders,Payment", "orders")),
@@ -70,9 +71,8 @@ class ForeignVipTest {
 
     @Test
     void an_instance_that_already_has_a_foreign_address_cannot_become_persistent() {
-        try (SteeredNode node = node(true)) {
-            InstanceKey key =
-                    node.register(SteeredNode.instance("ORDERS", "o-1").withVips(new Vips("payment", null)));
+        try (LocalNode node = node(true)) {
+            InstanceKey key = node.register(LocalNode.instance("ORDERS", "o-1").withVips(new Vips("payment", null)));
 
             send(node, "POST", NATIVE + "/mode?ephemeral=false", "").expect(403);
 
@@ -86,7 +86,7 @@ class ForeignVipTest {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         audit.addAppender(logged);
-        try (SteeredNode node = node(false)) {
+        try (LocalNode node = node(false)) {
             send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
             send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
             node.register("PAYMENT", "p-1");

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
@@ -48,7 +49,7 @@ class HttpApiPageTest {
     Path folder = Path.of(".");
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     private final JsonNode description = node.json("/openapi.json");
 

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -23,13 +24,13 @@ class LateRepliesTest {
     private static final String APP = "/eureka/apps/DB";
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode("shutdown.grace=10s", "workers=1", "limits.queue=40");
+    private final LocalNode node = new LocalNode("shutdown.grace=10s", "workers=1", "limits.queue=40");
 
     private static byte[] registration(String id) {
         return HttpConnection.post(
                 APP,
                 "",
-                InstanceBody.of(SteeredNode.instance("DB", id).withMetadata(Map.of("rollcall.ephemeral", "false")))
+                InstanceBody.of(LocalNode.instance("DB", id).withMetadata(Map.of("rollcall.ephemeral", "false")))
                         .json());
     }
 

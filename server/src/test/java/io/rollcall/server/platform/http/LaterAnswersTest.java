@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -27,7 +28,7 @@ class LaterAnswersTest {
     private final AtomicReference<SlowResource> made = new AtomicReference<>();
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode(
+    private final LocalNode node = new LocalNode(
             later -> {
                 made.set(new SlowResource(later));
                 return List.of(slow());

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import org.junit.jupiter.api.AutoClose;
@@ -14,7 +15,7 @@ class NotReadyTest {
     private static final String RENEWAL = "{\"renewals\":[{\"app\":\"SHOP\",\"id\":\"shop-1\"}]}";
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     private static void assertRetry(HttpAnswer answer, String words) {
         answer.expectProblem(503, words);

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -32,8 +33,8 @@ class OverloadOrderTest {
             "{\"replicationList\":[{\"appName\":\"ORDERS\",\"id\":\"o-1\",\"action\":\"Heartbeat\"}]}";
 
     private final CountDownLatch done = new CountDownLatch(1);
-    private final SteeredNode node =
-            new SteeredNode(later -> List.of(new LongResource(done)), "workers=1", "limits.queue=2");
+    private final LocalNode node =
+            new LocalNode(later -> List.of(new LongResource(done)), "workers=1", "limits.queue=2");
 
     /** Blocks until the test releases it. */
     @Path("long")

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.charset.StandardCharsets;
@@ -134,11 +135,10 @@ class RouteAccessTest {
             }
             return route.endsWith("/batch")
                     ? "{\"replicationList\":[]}"
-                    : new String(
-                            EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+                    : new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
         }
 
-        HttpAnswer send(SteeredNode node, String method, String caller, String header) {
+        HttpAnswer send(LocalNode node, String method, String caller, String header) {
             boolean hasBody = route.matches("POST .*(\\{app}|/batch|/renewals)|PUT /api/v1/instances/\\{app}/\\{id}");
             return node.send(
                     method,
@@ -169,7 +169,7 @@ class RouteAccessTest {
 
     @Test
     void every_route_is_listed() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             assertThat(REQUESTS.stream().map(Request::route))
                     .containsExactlyInAnyOrderElementsOf(node.routes().stream()
                             .map(Route::label)
@@ -181,8 +181,8 @@ class RouteAccessTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void each_caller_may_do_what_its_role_allows(boolean withLane) {
-        try (SteeredNode secured = SteeredNode.of(settings, withLane);
-                SteeredNode open = SteeredNode.of(Map.of(), withLane)) {
+        try (LocalNode secured = LocalNode.of(settings, withLane);
+                LocalNode open = LocalNode.of(Map.of(), withLane)) {
             for (Request request : REQUESTS) {
                 assertAnswers(secured, open, request, request.method(), "X-None", request.kind);
                 if (request.method().equals("GET")) {
@@ -197,8 +197,8 @@ class RouteAccessTest {
     @ParameterizedTest
     @ValueSource(strings = {"X-Replication", "x-netflix-discovery-replication"})
     void a_replicated_change_needs_the_role_of_a_eureka_server(String header) {
-        try (SteeredNode secured = SteeredNode.of(settings, true);
-                SteeredNode open = new SteeredNode()) {
+        try (LocalNode secured = LocalNode.of(settings, true);
+                LocalNode open = new LocalNode()) {
             for (Request request : REQUESTS) {
                 boolean isReplicated = request.kind.equals("register") && request.route.contains("{base}");
                 String kind = isReplicated ? "eureka" : request.kind;
@@ -208,7 +208,7 @@ class RouteAccessTest {
     }
 
     private static void assertAnswers(
-            SteeredNode secured, SteeredNode open, Request request, String method, String header, String kind) {
+            LocalNode secured, LocalNode open, Request request, String method, String header, String kind) {
         String[] answers = ANSWERS.getOrDefault(kind, "").split(" ", -1);
         for (int i = 0; i < CALLERS.size(); i++) {
             String caller = CALLERS.get(i);
@@ -244,7 +244,7 @@ class RouteAccessTest {
         "PUT,     /eureka/apps/%2FORDERS/x, 401, 403",
     })
     void unusual_paths_are_checked_too(String method, String path, int anonymous, int own) {
-        try (SteeredNode node = SteeredNode.of(settings, true)) {
+        try (LocalNode node = LocalNode.of(settings, true)) {
             assertThat(node.send(method, path, "").status()).isEqualTo(anonymous);
             assertThat(node.send(method, path, "", "Authorization", AccessList.basic("own"))
                             .status())

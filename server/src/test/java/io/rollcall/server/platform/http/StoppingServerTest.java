@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ class StoppingServerTest {
 
     @Test
     void connections_are_closed_before_the_resources_end() throws IOException {
-        SteeredNode node = new SteeredNode(threads -> List.of(end));
+        LocalNode node = new LocalNode(threads -> List.of(end));
         try (HttpConnection connection = new HttpConnection(node.port())) {
             connection.ask(REQUEST).expect(200);
             client.set(connection);

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.RawRequest;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class UpgradeOfferTest {
     @Test
     void a_body_after_an_upgrade_header_is_read_and_the_connection_stays_usable() throws IOException {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.register("ORDERS", "o-1");
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 String body = "{\"renewals\":[{\"app\":\"ORDERS\",\"id\":\"o-1\"}]}";

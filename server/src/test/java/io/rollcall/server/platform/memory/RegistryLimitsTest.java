@@ -1,13 +1,13 @@
 package io.rollcall.server.platform.memory;
 
-import static io.rollcall.server.platform.http.SteeredNode.instance;
+import static io.rollcall.server.node.LocalNode.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.testkit.HttpAnswer;
@@ -29,16 +29,16 @@ class RegistryLimitsTest {
         return instance("APP", id).withMetadata(Map.of("a", "x".repeat(metadataBytes)));
     }
 
-    private static HttpAnswer register(SteeredNode node, Instance instance, String query) {
+    private static HttpAnswer register(LocalNode node, Instance instance, String query) {
         return node.post("/eureka/apps/APP" + query, InstanceBody.of(instance));
     }
 
-    private static long used(SteeredNode node) {
+    private static long used(LocalNode node) {
         return node.registry.budget().used(Share.REGISTRY);
     }
 
     /** Takes what instances could use, but for {@code left} bytes. */
-    private static void fill(SteeredNode node, long left) {
+    private static void fill(LocalNode node, long left) {
         HeapBudget budget = node.registry.budget();
         budget.take(Share.REGISTRY, budget.room(Share.REGISTRY) - left);
     }
@@ -46,7 +46,7 @@ class RegistryLimitsTest {
     @ParameterizedTest
     @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
     void a_full_heap_refuses_what_adds_and_serves_the_rest(boolean withLane, String query) {
-        try (SteeredNode node = SteeredNode.of(Map.of(), withLane)) {
+        try (LocalNode node = LocalNode.of(Map.of(), withLane)) {
             register(node, sized("known", 2_000), query).expect(204);
             register(node, sized("leaving", 20_000), query).expect(204);
             fill(node, 0);
@@ -69,7 +69,7 @@ class RegistryLimitsTest {
     @ParameterizedTest
     @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
     void a_refusal_leaves_the_connection_open_for_renewals(boolean withLane, String query) throws IOException {
-        try (SteeredNode node = SteeredNode.of(Map.of(), withLane);
+        try (LocalNode node = LocalNode.of(Map.of(), withLane);
                 HttpConnection connection = new HttpConnection(node.port())) {
             node.register("APP", "known");
             fill(node, 0);
@@ -86,7 +86,7 @@ class RegistryLimitsTest {
 
     @Test
     void metrics_and_the_cluster_report_show_the_share_of_the_registry() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             fill(node, 0);
             register(node, sized("new", 10), "").expect(503);
 
@@ -100,7 +100,7 @@ class RegistryLimitsTest {
 
     @Test
     void a_eureka_server_may_use_the_reserve() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             fill(node, 0);
 
             node.registry.apply(
@@ -113,7 +113,7 @@ class RegistryLimitsTest {
 
     @Test
     void tombstones_count_until_they_are_collected() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             InstanceKey key = node.register(sized("job", 5_000));
             node.override(key, InstanceStatus.OUT_OF_SERVICE);
             assertThat(node.replica.bytes()).isBetween(6_000L, 7_000L);
@@ -128,7 +128,7 @@ class RegistryLimitsTest {
 
     @Test
     void a_removed_entry_gives_back_what_it_took() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.persist(sized("db", 100));
             node.persist(sized("db", 50_000));
             assertThat(used(node)).isGreaterThan(50_000);
@@ -141,7 +141,7 @@ class RegistryLimitsTest {
 
     @Test
     void the_number_of_instances_is_limited_across_modes() {
-        try (SteeredNode node = new SteeredNode("limits.instances=2")) {
+        try (LocalNode node = new LocalNode("limits.instances=2")) {
             node.persist(sized("one", 1));
             node.register(sized("two", 1));
 
@@ -156,7 +156,7 @@ class RegistryLimitsTest {
 
     @Test
     void an_entry_becomes_ephemeral_although_the_heap_is_full() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             InstanceKey key = node.persist(sized("db", 100));
             fill(node, -1_000_000);
 
@@ -169,7 +169,7 @@ class RegistryLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "?ephemeral=false"})
     void metadata_grows_an_instance_only_to_the_limit_of_a_document(String query) {
-        try (SteeredNode node = new SteeredNode("limits.document-kib=4")) {
+        try (LocalNode node = new LocalNode("limits.document-kib=4")) {
             register(node, sized("big", 2_000), query).expect(204);
 
             node.put("/eureka/apps/APP/big/metadata?b=" + "y".repeat(2_000)).expectProblem(400, "limits.document-kib");
@@ -179,7 +179,7 @@ class RegistryLimitsTest {
 
     @Test
     void no_setting_admits_an_instance_that_peers_cannot_read() {
-        try (SteeredNode node = new SteeredNode("limits.document-kib=8192")) {
+        try (LocalNode node = new LocalNode("limits.document-kib=8192")) {
             String part = "x".repeat(900_000);
             Instance huge =
                     instance("APP", "huge").withMetadata(Map.of("a", part, "b", part, "c", part, "d", part, "e", part));

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each list is compressed if the client accepts gzip. Netflix Eureka does not compress a single application. */
 class CompressedReadsTest {
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     @BeforeEach
     void fill() {
         for (int i = 0; i < 50; i++) {
-            node.register(SteeredNode.instance("SHOP", "shop-" + i).withVips(new Vips("shop", null)));
+            node.register(LocalNode.instance("SHOP", "shop-" + i).withVips(new Vips("shop", null)));
         }
     }
 

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import java.io.EOFException;
 import java.io.IOException;
@@ -23,12 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(60)
 abstract class FastPathContract {
     @AutoClose
-    final SteeredNode lane = new SteeredNode();
+    final LocalNode lane = new LocalNode();
 
     @AutoClose
-    final SteeredNode resource = SteeredNode.withoutLane();
+    final LocalNode resource = LocalNode.withoutLane();
 
-    final List<SteeredNode> nodes = List.of(lane, resource);
+    final List<LocalNode> nodes = List.of(lane, resource);
 
     private final String plain;
     private final String plainAnswer;
@@ -46,7 +46,7 @@ abstract class FastPathContract {
     }
 
     /** Returns how many requests of the tested route the fast lane of a node has answered. */
-    abstract long fastAnswers(SteeredNode node);
+    abstract long fastAnswers(LocalNode node);
 
     /** Returns a request without a body. */
     static String request(String method, String target, String... headers) {
@@ -65,7 +65,7 @@ abstract class FastPathContract {
      * Sends requests on one connection, and returns all answers and the answer to a last request, which shows whether
      * the connection still works.
      */
-    String exchange(SteeredNode node, int answers, String... pieces) throws IOException {
+    String exchange(LocalNode node, int answers, String... pieces) throws IOException {
         StringBuilder all = new StringBuilder();
         try (HttpConnection connection = new HttpConnection(node.port())) {
             for (String piece : pieces) {
@@ -112,7 +112,7 @@ abstract class FastPathContract {
 
     @Test
     void a_node_that_is_not_synchronized_or_has_stepped_back_refuses_the_request() throws IOException {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.fence();
             node.state.mayBeRead(false);
         }

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +23,13 @@ class KeptAnswersTest extends FastPathContract {
     }
 
     @Override
-    long fastAnswers(SteeredNode node) {
+    long fastAnswers(LocalNode node) {
         return node.plainReads();
     }
 
     @BeforeEach
     void fill() throws IOException {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
             node.register("ORDERS", "o-2");
         }
@@ -87,7 +87,7 @@ class KeptAnswersTest extends FastPathContract {
 
     @Test
     void after_a_change_the_first_read_is_rendered_and_the_next_one_cached() throws IOException {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.register("ORDERS", "o-3");
         }
         bothWays(0, 1, request("GET", LIST, JSON));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Vips;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.util.List;
@@ -42,7 +42,7 @@ class OddRegistrationsTest {
             <metadata><instance-id>i-01</instance-id><ami-id>ami-01</ami-id></metadata></dataCenterInfo></instance>""";
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     /** The routes by which an instance can arrive. */
     enum Way {
@@ -65,7 +65,7 @@ class OddRegistrationsTest {
             this.body = body;
         }
 
-        HttpAnswer send(SteeredNode node, String removed) {
+        HttpAnswer send(LocalNode node, String removed) {
             return node.send(method, path, body.replace(removed, ""), "Content-Type", type);
         }
     }
@@ -142,7 +142,7 @@ class OddRegistrationsTest {
 
     @Test
     void explicit_virtual_addresses_and_those_of_ephemeral_instances_do_not_change() {
-        node.persist(SteeredNode.instance("DB", "db-1").withVips(new Vips("store", "s")));
+        node.persist(LocalNode.instance("DB", "db-1").withVips(new Vips("store", "s")));
         assertThat(Way.FAST_LANE.send(node, "").status()).isEqualTo(204);
 
         assertThat(node.json("/eureka/apps/DB/db-1").at("/instance/vipAddress").asText())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.history.InstanceEvent;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import java.io.IOException;
@@ -29,25 +29,25 @@ class PlainCancelsTest extends FastPathContract {
     }
 
     @Override
-    long fastAnswers(SteeredNode node) {
+    long fastAnswers(LocalNode node) {
         return node.plainCancels();
     }
 
     @BeforeEach
     void fill() {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
             node.register("ORDERS", "o-2");
             node.cancel(node.register("ORDERS", "cancelled"));
             node.override(node.register("ORDERS", "out"), InstanceStatus.OUT_OF_SERVICE);
-            node.persist(SteeredNode.instance("DB", "db-1"));
+            node.persist(LocalNode.instance("DB", "db-1"));
             node.pass(Duration.ofSeconds(20));
         }
     }
 
     /** Adds the registry of the node, because some requests close their connection. */
     @Override
-    String exchange(SteeredNode node, int answers, String... pieces) throws IOException {
+    String exchange(LocalNode node, int answers, String... pieces) throws IOException {
         return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
@@ -115,7 +115,7 @@ class PlainCancelsTest extends FastPathContract {
     @Test
     void the_history_names_the_sender() throws IOException {
         bothWays(2, 2, request("DELETE", ENTRY) + PLAIN);
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             for (InstanceKey key : List.of(new InstanceKey("DB", "db-1"), new InstanceKey("ORDERS", "o-1"))) {
                 List<InstanceEvent> events = node.registry.history().of(key);
                 assertThat(events.get(events.size() - 1).by()).isEqualTo("127.0.0.1");

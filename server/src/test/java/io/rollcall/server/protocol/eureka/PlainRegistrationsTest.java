@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.history.InstanceEvent;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.testkit.InstanceBody;
@@ -24,15 +24,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlainRegistrationsTest extends FastPathContract {
     private static final String ALL = "/eureka/apps/ORDERS";
     private static final String JSON = "Content-Type: application/json";
-    private static final String NEW = body(SteeredNode.instance("ORDERS", "o-new"));
-    private static final String CHANGED = body(SteeredNode.instance("ORDERS", "o-1")
+    private static final String NEW = body(LocalNode.instance("ORDERS", "o-new"));
+    private static final String CHANGED = body(LocalNode.instance("ORDERS", "o-1")
             .withMetadata(Map.of("zone", "a"))
-            .withLastDirtyTimestamp(SteeredNode.START.toEpochMilli() + 1));
-    private static final String SAME = body(SteeredNode.instance("ORDERS", "o-1"));
+            .withLastDirtyTimestamp(LocalNode.START.toEpochMilli() + 1));
+    private static final String SAME = body(LocalNode.instance("ORDERS", "o-1"));
     private static final String PERSISTENT =
-            body(SteeredNode.instance("ORDERS", "o-persistent").withMetadata(Map.of("rollcall.ephemeral", "false")));
+            body(LocalNode.instance("ORDERS", "o-persistent").withMetadata(Map.of("rollcall.ephemeral", "false")));
     private static final String KNOWN_PERSISTENT =
-            body(SteeredNode.instance("DB", "db-1").withMetadata(Map.of("rollcall.ephemeral", "false", "zone", "b")));
+            body(LocalNode.instance("DB", "db-1").withMetadata(Map.of("rollcall.ephemeral", "false", "zone", "b")));
     private static final String PLAIN = post(ALL, NEW, JSON);
     private static final String ALL_INSTANCES =
             request("GET", "/eureka/apps", "Accept: application/json", "Connection: close");
@@ -42,17 +42,17 @@ class PlainRegistrationsTest extends FastPathContract {
     }
 
     @Override
-    long fastAnswers(SteeredNode node) {
+    long fastAnswers(LocalNode node) {
         return node.plainRegistrations();
     }
 
     @BeforeEach
     void fill() {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
             node.cancel(node.register("ORDERS", "cancelled"));
             node.override(node.register("ORDERS", "out"), InstanceStatus.OUT_OF_SERVICE);
-            node.persist(SteeredNode.instance("DB", "db-1"));
+            node.persist(LocalNode.instance("DB", "db-1"));
             node.pass(Duration.ofSeconds(20));
         }
     }
@@ -72,7 +72,7 @@ class PlainRegistrationsTest extends FastPathContract {
 
     /** Adds the registry of the node, because some requests close their connection. */
     @Override
-    String exchange(SteeredNode node, int answers, String... pieces) throws IOException {
+    String exchange(LocalNode node, int answers, String... pieces) throws IOException {
         return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
@@ -81,17 +81,17 @@ class PlainRegistrationsTest extends FastPathContract {
                 PLAIN,
                 post(ALL, CHANGED, JSON),
                 post(ALL, SAME, JSON),
-                post(ALL, body(SteeredNode.instance("ORDERS", "cancelled")), JSON),
-                post(ALL, body(SteeredNode.instance("ORDERS", "out")), JSON),
+                post(ALL, body(LocalNode.instance("ORDERS", "cancelled")), JSON),
+                post(ALL, body(LocalNode.instance("ORDERS", "out")), JSON),
                 post(
                         ALL,
-                        body(SteeredNode.instance("ORDERS", "o-1")
+                        body(LocalNode.instance("ORDERS", "o-1")
                                 .withStatus(InstanceStatus.DOWN)
                                 .withLastDirtyTimestamp(1)),
                         JSON),
                 post(
                         ALL,
-                        body(SteeredNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "true"))),
+                        body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "true"))),
                         JSON),
                 post(ALL, PERSISTENT, JSON),
                 post("/eureka/apps/DB", KNOWN_PERSISTENT, JSON),
@@ -100,7 +100,7 @@ class PlainRegistrationsTest extends FastPathContract {
                         ALL + "?ephemeral=false",
                         NEW.replace("\"metadata\":{", "\"metadata\":{\"rollcall.ephemeral\":\"true\","),
                         JSON),
-                post("/eureka/apps/DB?ephemeral=false", body(SteeredNode.instance("DB", "db-1")), JSON),
+                post("/eureka/apps/DB?ephemeral=false", body(LocalNode.instance("DB", "db-1")), JSON),
                 post(ALL, NEW.replace("UNKNOWN", "OUT_OF_SERVICE"), JSON),
                 post(ALL, NEW.replace("lastDirtyTimestamp", "ignored"), JSON),
                 post(ALL, NEW.replace("example", "\u00c3\u00a4.example"), JSON),
@@ -187,14 +187,14 @@ class PlainRegistrationsTest extends FastPathContract {
                 NEW.replace("10.0.0.1", ""),
                 NEW.replace("MyOwn", "Elsewhere").replace("DefaultDataCenterInfo", "Other"),
                 NEW.replace("\"8080\"", "\"x\"").replace("8080", "\"x\""),
-                body(SteeredNode.instance("BILLING", "b-1")),
-                body(SteeredNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "false"))),
-                body(SteeredNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "what"))),
+                body(LocalNode.instance("BILLING", "b-1")),
+                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "false"))),
+                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "what"))),
                 PERSISTENT.replace(
                         "\"rollcall.ephemeral\"", "\"rollcall.check\":\"nonsense\",\"rollcall.ephemeral\""))) {
             requests.add(post(ALL, body, JSON));
         }
-        requests.add(post("/eureka/apps/DB", body(SteeredNode.instance("DB", "db-1")), JSON));
+        requests.add(post("/eureka/apps/DB", body(LocalNode.instance("DB", "db-1")), JSON));
         requests.add(post(ALL + "?ephemeral=false", SAME, JSON));
         requests.add(post(ALL, " ".repeat(20_000) + NEW, JSON));
         requests.add("POST " + ALL + " HTTP/1.1\r\nHost: h\r\n" + JSON + "\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -243,7 +243,7 @@ class PlainRegistrationsTest extends FastPathContract {
     @Test
     void a_persistent_registration_names_its_sender_in_the_history() throws IOException {
         bothWays(1, 1, post(ALL, PERSISTENT, JSON));
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             assertThat(node.registry.history().of(new InstanceKey("ORDERS", "o-persistent")))
                     .extracting(InstanceEvent::by)
                     .containsExactly("127.0.0.1");
@@ -264,7 +264,7 @@ class PlainRegistrationsTest extends FastPathContract {
 
     @Test
     void a_full_registry_accepts_only_known_instances_with_and_without_the_fast_lane() throws IOException {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             // The persistent entry db-1 counts too.
             for (int i = node.replica.size() + 1; i < 1_000; i++) {
                 node.register("MANY", "m-" + i);
@@ -276,9 +276,9 @@ class PlainRegistrationsTest extends FastPathContract {
 
     private static String madeUp(SplittableRandom random) {
         String id = mostly(random, "o-1", "o-2", "cancelled", "out", "db-1");
-        Instance instance = SteeredNode.instance(mostly(random, "ORDERS", "DB"), id)
+        Instance instance = LocalNode.instance(mostly(random, "ORDERS", "DB"), id)
                 .withStatus(InstanceStatus.valueOf(mostly(random, "UP", "DOWN", "STARTING", "OUT_OF_SERVICE")))
-                .withLastDirtyTimestamp(SteeredNode.START.toEpochMilli() + random.nextInt(5) - 2)
+                .withLastDirtyTimestamp(LocalNode.START.toEpochMilli() + random.nextInt(5) - 2)
                 .withMetadata(Map.of(mostly(random, "a", "rollcall.ephemeral"), mostly(random, "true", "false", "x")));
         String target = mostly(random, "/eureka", "/v2", "/eureka/v2", "")
                 + mostly(random, "/apps/", "/apps", "/vips/")

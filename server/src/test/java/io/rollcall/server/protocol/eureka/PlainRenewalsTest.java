@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,9 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PlainRenewalsTest extends FastPathContract {
-    private static final String DIRTY = "lastDirtyTimestamp=" + SteeredNode.START.toEpochMilli();
-    private static final String NEWER = "lastDirtyTimestamp=" + (SteeredNode.START.toEpochMilli() + 1);
-    private static final String OLDER = "lastDirtyTimestamp=" + (SteeredNode.START.toEpochMilli() - 1);
+    private static final String DIRTY = "lastDirtyTimestamp=" + LocalNode.START.toEpochMilli();
+    private static final String NEWER = "lastDirtyTimestamp=" + (LocalNode.START.toEpochMilli() + 1);
+    private static final String OLDER = "lastDirtyTimestamp=" + (LocalNode.START.toEpochMilli() - 1);
     private static final String ONE = "/eureka/apps/ORDERS/o-1";
     private static final String PLAIN = request("PUT", ONE + "?status=UP&" + DIRTY);
 
@@ -37,13 +37,13 @@ class PlainRenewalsTest extends FastPathContract {
     }
 
     @Override
-    long fastAnswers(SteeredNode node) {
+    long fastAnswers(LocalNode node) {
         return node.plainRenewals();
     }
 
     @BeforeEach
     void fill() {
-        for (SteeredNode node : nodes) {
+        for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
             node.register("ORDERS", "host.example:orders:8080");
             node.register("STATUS", "delta");
@@ -51,7 +51,7 @@ class PlainRenewalsTest extends FastPathContract {
             InstanceKey cleared = node.register("ORDERS", "cleared");
             node.override(cleared, InstanceStatus.OUT_OF_SERVICE);
             node.clearOverride(cleared, InstanceStatus.UNKNOWN);
-            node.persist(SteeredNode.instance("DB", "db-1"));
+            node.persist(LocalNode.instance("DB", "db-1"));
             node.pass(Duration.ofSeconds(20));
         }
     }

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
@@ -29,10 +29,10 @@ class ToleratedRequestsTest {
     private static final String ONE = "/eureka/apps/ORDERS/o-1";
 
     @AutoClose
-    private final SteeredNode node;
+    private final LocalNode node;
 
     ToleratedRequestsTest(boolean lane) {
-        node = SteeredNode.of(Map.of(), lane);
+        node = LocalNode.of(Map.of(), lane);
     }
 
     @BeforeEach
@@ -204,7 +204,7 @@ class ToleratedRequestsTest {
 
     @Test
     void a_disabled_delta_is_refused_without_a_body() {
-        try (SteeredNode without = new SteeredNode("delta.enabled=false")) {
+        try (LocalNode without = new LocalNode("delta.enabled=false")) {
             for (String accept : List.of("application/json", "application/xml")) {
                 RawRequest request = RawRequest.of("GET", "/eureka/apps/delta").header("Accept", accept);
                 assertThat(request.sendTo(without).timeless())
@@ -215,7 +215,7 @@ class ToleratedRequestsTest {
 
     @Test
     void a_read_of_a_version_that_the_client_holds_is_answered_304() {
-        node.persist(SteeredNode.instance("DB", "db-1"));
+        node.persist(LocalNode.instance("DB", "db-1"));
         String path = "/api/v1/instances/DB/db-1";
         for (String same : List.of("\"1\"", "W/\"1\"", "\"7\", \"1\"", "*")) {
             for (String query : List.of("", "?consistent=true")) {

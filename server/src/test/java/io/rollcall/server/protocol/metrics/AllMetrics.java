@@ -4,7 +4,7 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.Label;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.List;
 final class AllMetrics {
     private AllMetrics() {}
 
-    static List<Metric> of(SteeredNode node) {
+    static List<Metric> of(LocalNode node) {
 
         List<Metric> metrics =
                 new ArrayList<>(MetricPage.of(MetricsFeature.groups(node.node)).metrics());

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.measurement.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ class MetricsTableTest {
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             AllMetrics.of(node).stream()
                     .filter(metric -> !isStandard(metric))
                     .forEach(metric -> table.append(row(metric)));
@@ -60,7 +60,7 @@ class MetricsTableTest {
 
     @Test
     void the_standard_metrics_keep_their_names() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             assertThat(AllMetrics.of(node))
                     .filteredOn(MetricsTableTest::isStandard)
                     .extracting(Metric::name)

@@ -3,8 +3,8 @@ package io.rollcall.server.protocol.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.RunningNode;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
@@ -38,7 +38,7 @@ class MetricsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void each_request_counts_once_with_and_without_the_fast_lane(boolean withLane) {
-        try (SteeredNode node = SteeredNode.of(Map.of(), withLane)) {
+        try (LocalNode node = LocalNode.of(Map.of(), withLane)) {
             node.register("SHOP", "s-1");
             for (int i = 0; i < 3; i++) {
                 node.put("/eureka/apps/SHOP/s-1").expect(200);
@@ -67,10 +67,10 @@ class MetricsTest {
 
     @Test
     void the_page_shows_the_registry_without_ids_of_instances() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.register("SHOP", "the-id-1");
             node.register("SHOP", "the-id-2");
-            node.persist(SteeredNode.instance("PAPER", "the-id-3"));
+            node.persist(LocalNode.instance("PAPER", "the-id-3"));
             ScrapedPage page = ScrapedPage.of(node);
 
             assertThat(page.sum("registry_instances", "mode", "ephemeral", "status", "UP"))
@@ -87,7 +87,7 @@ class MetricsTest {
 
     @Test
     void an_answer_counts_when_it_is_rendered_and_not_when_it_is_sent_again() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.register("SHOP", "s-1");
             for (int i = 0; i < 2; i++) {
                 node.get("/eureka/apps", "Accept", "application/xml").expect(200);
@@ -104,7 +104,7 @@ class MetricsTest {
 
     @Test
     void held_instances_and_their_protection_are_visible() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             assertThat(ScrapedPage.of(node).sum("registry_protection_active")).isZero();
             node.holdTen();
             ScrapedPage page = ScrapedPage.of(node);
@@ -118,7 +118,7 @@ class MetricsTest {
 
     @Test
     void streams_and_long_polls_count_while_they_wait() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             String since = node.json("/api/v1/watch").path("token").asText();
             CompletableFuture<HttpAnswer> poll =
                     CompletableFuture.supplyAsync(() -> node.getJson("/api/v1/watch?since=" + since));
@@ -138,7 +138,7 @@ class MetricsTest {
 
     @Test
     void more_than_1000_applications_have_no_labels_of_their_own() {
-        try (SteeredNode node = new SteeredNode("limits.instances=2000")) {
+        try (LocalNode node = new LocalNode("limits.instances=2000")) {
             for (int i = 0; i <= 1_000; i++) {
                 node.register("APP-" + i, "a-1");
             }
@@ -151,7 +151,7 @@ class MetricsTest {
 
     @Test
     void the_accept_header_chooses_the_format() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             HttpAnswer plain = node.get("/metrics").expect(200);
             HttpAnswer open = node.get("/metrics", "Accept", PROMETHEUS_ACCEPTS).expect(200);
 
@@ -173,7 +173,7 @@ class MetricsTest {
         try (RunningNode a = new RunningNode("name=a", secret, "peers=http://127.0.0.1:" + port);
                 RunningNode b = new RunningNode("name=b", secret, "port=" + port, "peers=" + a.url())) {
             b.register(Instances.registered(Instances.up("SHOP", "s-1")));
-            Eventually.until(() -> a.instance("SHOP", "s-1") != null);
+            Eventually.until(() -> a.find("SHOP", "s-1") != null);
             Eventually.asserted(() -> {
                 ScrapedPage page = ScrapedPage.of(b);
                 assertThat(page.sum("registry_replication_link_up", "peer", a.url()))

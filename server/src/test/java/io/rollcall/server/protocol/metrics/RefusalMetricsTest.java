@@ -2,12 +2,10 @@ package io.rollcall.server.protocol.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.protocol.ClusterReport;
-import io.rollcall.server.protocol.EurekaReport;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
@@ -58,7 +56,7 @@ class RefusalMetricsTest {
 
     @Test
     void a_registration_beyond_the_limit_counts() {
-        try (SteeredNode node = new SteeredNode("limits.instances=1")) {
+        try (LocalNode node = new LocalNode("limits.instances=1")) {
             node.register("SHOP", "s-1");
             String second = InstanceBody.up("SHOP", "s-2").json();
             node.send("POST", "/eureka/apps/SHOP", second, "Content-Type", "application/json")
@@ -71,7 +69,7 @@ class RefusalMetricsTest {
 
     @Test
     void a_change_from_a_foreign_web_page_counts_as_a_request() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.put("/eureka/apps/SHOP/s-1", "Origin", "http://elsewhere.example")
                     .expect(403);
 
@@ -82,7 +80,7 @@ class RefusalMetricsTest {
 
     @Test
     void a_request_that_cannot_be_read_counts_without_a_route() throws IOException {
-        try (SteeredNode node = new SteeredNode();
+        try (LocalNode node = new LocalNode();
                 HttpConnection connection = new HttpConnection(node.port())) {
             connection.ask(RawRequest.utf8("GET / HTTP/1.1\r\n\r\n")).expect(400);
 
@@ -94,7 +92,7 @@ class RefusalMetricsTest {
 
     @Test
     void a_body_and_a_watcher_beyond_their_limits_count_by_the_name_of_the_setting() {
-        try (SteeredNode node = new SteeredNode("limits.document-kib=1", "limits.watchers=0")) {
+        try (LocalNode node = new LocalNode("limits.document-kib=1", "limits.watchers=0")) {
             String large = " ".repeat(2_000);
             node.send("POST", "/eureka/apps/SHOP", large, "Content-Type", "application/json")
                     .expect(413);
@@ -127,9 +125,9 @@ class RefusalMetricsTest {
 
     @Test
     void the_end_of_the_certificate_for_the_raft_port_has_a_label_of_its_own() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             TlsReport tls = new TlsReport(Optional.empty(), Optional.of(LocalDate.of(2026, 3, 3)), List.of());
-            node.cluster = new ClusterReport(node.cluster.view(), List.of(), "default", EurekaReport.NONE, tls);
+            node.cluster = node.node.report().with(tls);
 
             assertThat(ScrapedPage.of(node).sum("registry_tls_certificate_expiry_seconds", "use", "raft"))
                     .isEqualTo(36.0 * 3600);

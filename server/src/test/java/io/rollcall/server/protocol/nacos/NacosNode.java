@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.view.Endpoint;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** A node in virtual time with the Nacos protocol, and the clients of a test. As a target, it is the Nacos API v1. */
 final class NacosNode implements HttpTarget, AutoCloseable {
-    final SteeredNode steered;
+    final LocalNode steered;
     private final List<GrpcClient> clients = new ArrayList<>();
 
     NacosNode(String... settings) {
@@ -24,7 +24,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     NacosNode(long heapBytes, String... settings) {
-        steered = SteeredNode.withHeap(
+        steered = LocalNode.withHeap(
                 heapBytes,
                 Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings)).toArray(String[]::new));
     }

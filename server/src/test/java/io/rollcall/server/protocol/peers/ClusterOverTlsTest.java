@@ -97,7 +97,7 @@ class ClusterOverTlsTest {
 
         nodes.get(0).register(Instances.registered(Instances.up("SHOP", "s-1")));
 
-        Eventually.until("the write arrives", () -> nodes.get(1).instance("SHOP", "s-1") != null);
+        Eventually.until("the write arrives", () -> nodes.get(1).find("SHOP", "s-1") != null);
         stop();
     }
 

@@ -97,7 +97,7 @@ class ForwardedRenewalsTest {
 
     private void assertTakenOver(String taken, String said) {
         Eventually.until("node n is the home of " + taken, () -> nodes.isHome(nodes.node, taken));
-        assertThat(OddCluster.said(nodes.node.instance("SHOP", taken))).isEqualTo(said);
+        assertThat(OddCluster.said(nodes.node.find("SHOP", taken))).isEqualTo(said);
         Eventually.until(
                 "everybody knows",
                 () -> nodes.oddRecord(taken).version().home().name().equals("n"));

@@ -132,7 +132,7 @@ class NativeLaneTest {
 
         twice.set(false);
         assertThat(secondCopies.get()).isPositive();
-        assertThat(nodes.node.instance("SHOP", "twice-0")).isNull();
+        assertThat(nodes.node.find("SHOP", "twice-0")).isNull();
         assertThat(seqOfNode()).as("writes of node n's own").isEqualTo(before);
         assertThat(nodes.counters().getOrDefault("refuted", 0L)).isZero();
     }

@@ -196,7 +196,7 @@ public final class OddCluster implements AutoCloseable {
     }
 
     public void awaitSaid(RunningNode at, String id, String said) {
-        Eventually.until(id + " says " + said, () -> said.equals(said(at.instance("SHOP", id))));
+        Eventually.until(id + " says " + said, () -> said.equals(said(at.find("SHOP", id))));
     }
 
     public static @Nullable String said(@Nullable LiveInstance held) {
@@ -204,7 +204,7 @@ public final class OddCluster implements AutoCloseable {
     }
 
     public boolean isHome(RunningNode of, String id) {
-        LiveInstance held = of.instance("SHOP", id);
+        LiveInstance held = of.find("SHOP", id);
         return held != null && held.lease().isHome();
     }
 

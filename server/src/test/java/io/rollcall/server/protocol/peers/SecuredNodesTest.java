@@ -48,7 +48,7 @@ class SecuredNodesTest {
             other.putAll(Map.of("name", "b", "peers", a.url()));
             try (RunningNode b = new RunningNode(other)) {
                 register(b, "Content-Type", "application/json", "Authorization", AccessList.basic("shop"));
-                Eventually.until(() -> a.instance("SHOP", "s-1") != null);
+                Eventually.until(() -> a.find("SHOP", "s-1") != null);
             }
             HttpAnswer refusal = a.send("POST", PeerHeaders.HELLO, "", "Authorization", AccessList.basic("shop"));
             assertThat(refusal.status()).isEqualTo(401);
@@ -63,7 +63,7 @@ class SecuredNodesTest {
             // To the secured node, this one is a Eureka server.
             try (RunningNode beside = new RunningNode("eureka-peers=" + url, "eureka-peers-delay=20ms")) {
                 register(beside, "Content-Type", "application/json");
-                Eventually.until(() -> node.instance("SHOP", "s-1") != null);
+                Eventually.until(() -> node.find("SHOP", "s-1") != null);
                 assertThat(node.get("/eureka/apps").status()).isEqualTo(401);
             }
         }

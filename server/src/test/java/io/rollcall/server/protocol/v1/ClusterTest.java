@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.EurekaReport;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Tests {@code GET /api/v1/cluster} for healthy and unhealthy clusters. */
 class ClusterTest {
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     @Test
     void a_single_node_reports_that_it_is_alone() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ class HistoryTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private static List<String> events(SteeredNode node, String... headers) {
+    private static List<String> events(LocalNode node, String... headers) {
         JsonNode events = node.get(PATH, headers).expect(200).json().path("events");
         return StreamSupport.stream(events.spliterator(), false)
                 .map(event -> event.path("event").asText() + ": "
@@ -39,7 +39,7 @@ class HistoryTest {
                 .add("ops", "operate")
                 .add("reader", "read");
         String[] ops = {"Authorization", AccessList.basic("ops")};
-        try (SteeredNode node = SteeredNode.of(access.settings(), withLane)) {
+        try (LocalNode node = LocalNode.of(access.settings(), withLane)) {
             node.send(
                             "POST",
                             "/eureka/apps/SHOP",
@@ -76,7 +76,7 @@ class HistoryTest {
 
     @Test
     void an_expired_instance_tells_its_last_renewal_and_whether_it_was_held_back() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.register("SHOP", "s-1");
             node.pass(Duration.ofSeconds(91));
             List<String> alone = events(node);
@@ -98,14 +98,14 @@ class HistoryTest {
 
     @Test
     void a_repeated_conflict_is_counted_with_the_rule_that_decided() {
-        try (SteeredNode node = new SteeredNode()) {
-            Instance instance = SteeredNode.instance("SHOP", "s-1");
+        try (LocalNode node = new LocalNode()) {
+            Instance instance = LocalNode.instance("SHOP", "s-1");
             node.register(instance);
             for (int i = 0; i < 3; i++) {
                 node.register(instance.withLastDirtyTimestamp(5));
             }
 
-            node.register(instance.withLastDirtyTimestamp(SteeredNode.START.toEpochMilli() + 1));
+            node.register(instance.withLastDirtyTimestamp(LocalNode.START.toEpochMilli() + 1));
 
             assertThat(events(node)).last().isEqualTo("CHANGED: registered again; null");
             JsonNode conflict = node.json(PATH).at("/events/1");
@@ -118,8 +118,8 @@ class HistoryTest {
 
     @Test
     void the_history_of_a_persistent_entry_has_its_authors_and_health_results() {
-        try (SteeredNode node = new SteeredNode()) {
-            var key = node.persist(SteeredNode.instance("SHOP", "s-1"));
+        try (LocalNode node = new LocalNode()) {
+            var key = node.persist(LocalNode.instance("SHOP", "s-1"));
             node.replica.note(key, InstanceStatus.DOWN);
             node.put("/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE")
                     .expect(200);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the native API for applications, self-preservation and the version of the node. */
 class OverviewTest {
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     private JsonNode read(String path) {
         HttpAnswer answer = node.get(path).expect(200);
@@ -31,7 +31,7 @@ class OverviewTest {
 
     @Test
     void an_application_lists_the_status_the_lease_and_the_metadata_of_its_instances() {
-        node.register(SteeredNode.instance("ORDERS", "o-1")
+        node.register(LocalNode.instance("ORDERS", "o-1")
                 .withMetadata(Map.of("zone", "a"))
                 .withSecurePort(new Port(8_443, true)));
         node.pass(Duration.ofSeconds(25));
@@ -60,7 +60,7 @@ class OverviewTest {
 
     @Test
     void a_disabled_port_is_null() {
-        node.register(SteeredNode.instance("ORDERS", "o-1"));
+        node.register(LocalNode.instance("ORDERS", "o-1"));
 
         assertThat(read("/api/v1/applications/ORDERS")
                         .at("/instances/0/securePort")
@@ -76,7 +76,7 @@ class OverviewTest {
     @Test
     void names_with_special_characters_of_json_are_returned_unchanged() {
         String id = "a\"b\\c<script>&\u2028";
-        node.register(SteeredNode.instance("ORDERS", id).withMetadata(Map.of("k\"", "v\\")));
+        node.register(LocalNode.instance("ORDERS", id).withMetadata(Map.of("k\"", "v\\")));
 
         JsonNode instance = read("/api/v1/applications/ORDERS").at("/instances/0");
 
@@ -115,7 +115,7 @@ class OverviewTest {
     @Test
     void an_operator_can_release_the_held_instances_and_renewed_ones_stay() {
         node.holdTen();
-        node.registry.renew(SteeredNode.instance("HELD", "held-3").key(), OptionalLong.empty(), null, Caller.NODE);
+        node.registry.renew(LocalNode.instance("HELD", "held-3").key(), OptionalLong.empty(), null, Caller.NODE);
 
         HttpAnswer answer = node.delete("/api/v1/protection");
         node.pass(Duration.ofSeconds(1));

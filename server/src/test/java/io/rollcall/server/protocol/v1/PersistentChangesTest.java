@@ -7,7 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
@@ -122,7 +122,7 @@ class PersistentChangesTest extends PersistentInstanceRequests {
         node.store.simulate(fault);
 
         for (HttpAnswer answer : List.of(
-                register(SteeredNode.instance("DB", "db-2"), "?ephemeral=false"),
+                register(LocalNode.instance("DB", "db-2"), "?ephemeral=false"),
                 node.delete(EUREKA),
                 node.put(EUREKA + "/status?value=DOWN"),
                 node.delete(EUREKA + "/status"),
@@ -134,7 +134,7 @@ class PersistentChangesTest extends PersistentInstanceRequests {
         }
         node.get(EUREKA).expect(200);
         node.put(EUREKA).expect(200);
-        register(SteeredNode.instance("SHOP", "s-1"), "").expect(204);
+        register(LocalNode.instance("SHOP", "s-1"), "").expect(204);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import org.junit.jupiter.api.AutoClose;
@@ -15,10 +15,10 @@ abstract class PersistentInstanceRequests {
     static final String NATIVE = "/api/v1/instances/DB/db-1";
 
     @AutoClose
-    final SteeredNode node = new SteeredNode("persistent.applications=LEGACY-*, PAPER");
+    final LocalNode node = new LocalNode("persistent.applications=LEGACY-*, PAPER");
 
     static Instance db() {
-        return SteeredNode.instance("DB", "db-1");
+        return LocalNode.instance("DB", "db-1");
     }
 
     HttpAnswer register(Instance instance, String query) {

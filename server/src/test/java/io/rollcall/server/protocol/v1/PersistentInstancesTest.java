@@ -14,7 +14,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.request.ClientChange;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -122,7 +122,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     void the_query_overrides_the_metadata_and_the_metadata_override_the_configuration(
             String app, String query, String sent, String shown) {
         Map<String, String> metadata = sent.isEmpty() ? Map.of() : Map.of("rollcall.ephemeral", sent);
-        register(SteeredNode.instance(app, "i-1").withMetadata(metadata), query).expect(204);
+        register(LocalNode.instance(app, "i-1").withMetadata(metadata), query).expect(204);
 
         assertThat(isPersistent(app, "i-1")).isEqualTo(shown.equals("false"));
         assertThat(node.json("/eureka/apps/" + app + "/i-1")
@@ -248,7 +248,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         node.store.simulate(Fault.NONE);
 
         node.delete(NATIVE).expect(200);
-        register(SteeredNode.instance("DB", "db-2"), "?ephemeral=false").expect(204);
+        register(LocalNode.instance("DB", "db-2"), "?ephemeral=false").expect(204);
         await().during(Duration.ofMillis(300)).until(() -> node.registry.get(DB) == null);
     }
 

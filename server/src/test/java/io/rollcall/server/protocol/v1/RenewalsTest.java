@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.HttpAnswer;
 import java.time.Duration;
@@ -18,7 +18,7 @@ class RenewalsTest {
     private static final String PATH = "/api/v1/renewals";
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     private long secondsSinceRenewal(InstanceKey key) {
         return node.replica.leases().sinceRenewal(node.held(key).lease()).toSeconds();
@@ -44,7 +44,7 @@ class RenewalsTest {
     @Test
     void a_newer_dirty_timestamp_is_answered_404_and_an_older_one_200_as_in_a_single_renewal() {
         node.register("ORDERS", "o-1");
-        long dirty = SteeredNode.START.toEpochMilli();
+        long dirty = LocalNode.START.toEpochMilli();
         for (long sent : new long[] {dirty - 1, dirty, dirty + 1}) {
             int single = node.put("/eureka/apps/ORDERS/o-1?lastDirtyTimestamp=" + sent)
                     .status();

@@ -8,23 +8,23 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A peer of a {@link SteeredNode} that registers instances with one message and then never answers. */
+/** A peer of a {@link LocalNode} that registers instances with one message and then never answers. */
 public final class SilentPeer {
-    static final NodeId ID = new NodeId("silent", SteeredNode.START.toEpochMilli());
+    static final NodeId ID = new NodeId("silent", LocalNode.START.toEpochMilli());
 
     private SilentPeer() {}
 
     /** Registers instances of the peer, and then advances the clock by {@code time}. */
-    public static void fallSilent(SteeredNode node, Duration time, String... ids) {
+    public static void fallSilent(LocalNode node, Duration time, String... ids) {
         List<OutboxItem.Write> writes = new ArrayList<>();
         for (String id : ids) {
-            Instance instance = SteeredNode.instance("AWAY", id);
+            Instance instance = LocalNode.instance("AWAY", id);
             EncodedInstance stated = EncodedInstance.of(instance);
             Version version = new Version(
                     instance.lastDirtyTimestamp(), ID.incarnation(), false, 0, false, stated.contentHash(), ID);

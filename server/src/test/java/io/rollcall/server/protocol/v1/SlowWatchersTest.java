@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ class SlowWatchersTest {
     private static final int MOST_ROUNDS = 200;
     private static final Pattern ROUND = Pattern.compile("\"round\":\"(\\d+)\"");
 
-    private final SteeredNode node = new SteeredNode("limits.watcher-lag=" + LAG.toMillis() + "ms");
+    private final LocalNode node = new LocalNode("limits.watcher-lag=" + LAG.toMillis() + "ms");
     private final List<WatchReader> quick = new ArrayList<>();
     private final Socket slow = new Socket();
     private int round;
@@ -67,7 +67,7 @@ class SlowWatchersTest {
     /** Makes one change, and waits until all other watchers have received it. */
     private void change() {
         round++;
-        Instance fat = SteeredNode.instance("FAT", "fat-1");
+        Instance fat = LocalNode.instance("FAT", "fat-1");
         node.register(fat.withMoreMetadata(Map.of("padding", PADDING, "round", "" + round))
                 .withLastDirtyTimestamp(fat.lastDirtyTimestamp() + round));
         String told = "\"round\":\"" + round + "\"";

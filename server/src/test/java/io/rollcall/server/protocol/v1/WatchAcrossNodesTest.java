@@ -12,7 +12,7 @@ import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.replication.replica.MissedChanges;
 import io.rollcall.replication.replica.ReaderPosition;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.watch.WatchToken;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -61,7 +61,7 @@ class WatchAcrossNodesTest {
     }
 
     private Instance instance(String app, String id, int content) {
-        return SteeredNode.instance(app, id)
+        return LocalNode.instance(app, id)
                 .withLease(new LeaseTerms(5, 20))
                 .withMoreMetadata(Map.of("content", "" + content))
                 .withVips(new Vips("vip-" + content % 2, null))
@@ -350,7 +350,7 @@ class WatchAcrossNodesTest {
         private void step() {
             int node = random.nextInt(3);
             InstanceKey key = new InstanceKey("" + (char) ('A' + random.nextInt(3)), "i-" + random.nextInt(4));
-            SteeredNode at = mesh.nodes.get(node);
+            LocalNode at = mesh.nodes.get(node);
             int what = random.nextInt(100);
             history.append(' ')
                     .append(what)

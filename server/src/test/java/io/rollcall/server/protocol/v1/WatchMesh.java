@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.distro.DistroProtocol;
-import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.BatchResult;
@@ -11,8 +10,9 @@ import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.HandMadePeers;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchMesh implements AutoCloseable {
     private static final int PART_BYTES = 20_000;
 
-    final List<SteeredNode> nodes = new ArrayList<>();
+    final List<LocalNode> nodes = new ArrayList<>();
     final VirtualTime time = new VirtualTime();
     final MemoryStore store = new MemoryStore("mesh", time);
     private final List<ConcurrentLinkedQueue<OwnWrite>> written = new ArrayList<>();
@@ -45,25 +45,30 @@ final class WatchMesh implements AutoCloseable {
         exchange();
     }
 
-    private SteeredNode made(int index) {
-        NodeId id = new NodeId("n" + index, time.millis());
-        SteeredNode node = SteeredNode.sharing(id, time, store);
+    private LocalNode made(int index) {
+        LocalNode node = LocalNode.with("name=n" + index)
+                .on(time)
+                .store(store)
+                .peers(new HandMadePeers((told, whenAll) -> whenAll.accept(watching(index, told))))
+                .start();
         ConcurrentLinkedQueue<OwnWrite> queue = new ConcurrentLinkedQueue<>();
         written.set(index, queue);
         node.replica.protocol().onWrite(queue::add);
-        node.others = (told, whenAll) -> {
-            TreeMap<String, Optional<PeerAnswer.Watching>> said = new TreeMap<>();
-            for (int other = 0; other < nodes.size(); other++) {
-                if (other != index) {
-                    SteeredNode asked = nodes.get(other);
-                    said.put(
-                            asked.replica.self().name(),
-                            linked(index, other) ? Optional.of(asked.drains.watching(told)) : Optional.empty());
-                }
-            }
-            whenAll.accept(said);
-        };
         return node;
+    }
+
+    /** Asks the other nodes whether their watchers have received a change. */
+    private Map<String, Optional<PeerAnswer.Watching>> watching(int index, PeerRequest.DeliveryQuery told) {
+        TreeMap<String, Optional<PeerAnswer.Watching>> said = new TreeMap<>();
+        for (int other = 0; other < nodes.size(); other++) {
+            if (other != index) {
+                LocalNode asked = nodes.get(other);
+                said.put(
+                        asked.replica.self().name(),
+                        linked(index, other) ? Optional.of(asked.drains.watching(told)) : Optional.empty());
+            }
+        }
+        return said;
     }
 
     void eachSecond(Runnable task) {
@@ -95,7 +100,7 @@ final class WatchMesh implements AutoCloseable {
         nodes.get(index).close();
         store.simulate(MemoryStore.Fault.NONE);
         time.pass(Duration.ofMillis(1));
-        SteeredNode node = made(index);
+        LocalNode node = made(index);
         nodes.set(index, node);
         node.state.mayBeRead(false);
         node.replica.synced(false);
@@ -200,6 +205,6 @@ final class WatchMesh implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(SteeredNode::close);
+        nodes.forEach(LocalNode::close);
     }
 }

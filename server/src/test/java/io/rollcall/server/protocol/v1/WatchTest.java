@@ -7,7 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("waiting")
 class WatchTest {
     @AutoClose
-    private final SteeredNode node = new SteeredNode("limits.watchers=60", "limits.watchers-per-address=55");
+    private final LocalNode node = new LocalNode("limits.watchers=60", "limits.watchers-per-address=55");
 
     private WatchReader watch(String query) {
         return new WatchReader(node.port(), query).begun();
@@ -53,8 +53,8 @@ class WatchTest {
         InstanceKey two = node.register("SHOP", "shop-2");
         reader.awaitChanges("ADDED SHOP/shop-2 UP");
         node.renew(two);
-        node.register(SteeredNode.instance("SHOP", "shop-2"));
-        node.register(changed(SteeredNode.instance("SHOP", "shop-2")));
+        node.register(LocalNode.instance("SHOP", "shop-2"));
+        node.register(changed(LocalNode.instance("SHOP", "shop-2")));
         reader.awaitChanges("ADDED SHOP/shop-2 UP", "MODIFIED SHOP/shop-2 UP");
         node.override(two, InstanceStatus.OUT_OF_SERVICE);
         reader.awaitChanges("ADDED SHOP/shop-2 UP", "MODIFIED SHOP/shop-2 UP", "MODIFIED SHOP/shop-2 OUT_OF_SERVICE");
@@ -72,7 +72,7 @@ class WatchTest {
     void the_stream_contains_persistent_entries_and_the_results_of_their_health_checks() {
         WatchReader reader = watch("");
 
-        node.persist(SteeredNode.instance("LEDGER", "l-1"));
+        node.persist(LocalNode.instance("LEDGER", "l-1"));
         InstanceKey key = new InstanceKey("LEDGER", "l-1");
         reader.awaitChanges("ADDED LEDGER/l-1 UP");
         node.replica.note(key, InstanceStatus.DOWN);
@@ -88,12 +88,12 @@ class WatchTest {
     void a_watcher_that_returns_with_a_token_gets_only_the_missed_changes() {
         node.register("SHOP", "shop-1");
         InstanceKey two = node.register("SHOP", "shop-2");
-        node.persist(SteeredNode.instance("LEDGER", "l-1"));
+        node.persist(LocalNode.instance("LEDGER", "l-1"));
         WatchReader reader = watch("");
         reader.close();
         node.cancel(two);
         node.register("SHOP", "shop-3");
-        node.persist(SteeredNode.instance("LEDGER", "l-2"));
+        node.persist(LocalNode.instance("LEDGER", "l-2"));
 
         WatchReader back = reader.goOn(node.port(), "").begun();
 
@@ -134,10 +134,10 @@ class WatchTest {
 
     @Test
     void a_filter_selects_applications_prefixes_and_virtual_addresses() {
-        Instance shop = SteeredNode.instance("SHOP", "shop-1").withVips(new Vips("shop,store", "tls"));
+        Instance shop = LocalNode.instance("SHOP", "shop-1").withVips(new Vips("shop,store", "tls"));
         node.register(shop);
-        node.register(SteeredNode.instance("SHOPPING", "s-1").withVips(new Vips("other", null)));
-        node.register(SteeredNode.instance("CART", "cart-1").withVips(new Vips("store", null)));
+        node.register(LocalNode.instance("SHOPPING", "s-1").withVips(new Vips("other", null)));
+        node.register(LocalNode.instance("CART", "cart-1").withVips(new Vips("store", null)));
 
         assertThat(watch("?apps=shop").shown()).containsOnlyKeys("SHOP/shop-1");
         assertThat(watch("?prefix=SHOP").shown()).containsOnlyKeys("SHOP/shop-1", "SHOPPING/s-1");
@@ -148,7 +148,7 @@ class WatchTest {
 
     @Test
     void an_instance_that_no_longer_matches_the_filter_is_deleted_for_that_watcher() {
-        Instance shop = SteeredNode.instance("SHOP", "shop-1").withVips(new Vips("shop", null));
+        Instance shop = LocalNode.instance("SHOP", "shop-1").withVips(new Vips("shop", null));
         node.register(shop);
         WatchReader reader = watch("?vips=shop");
         WatchReader away = watch("?vips=shop");
@@ -294,7 +294,7 @@ class WatchTest {
     @Test
     void a_drain_is_answered_after_all_watchers_have_the_change_and_counts_polling_clients() throws Exception {
         node.register("SHOP", "shop-1");
-        node.persist(SteeredNode.instance("LEDGER", "l-1"));
+        node.persist(LocalNode.instance("LEDGER", "l-1"));
         List<WatchReader> readers = List.of(watch(""), watch("?apps=OTHER"), watch("?apps=LEDGER"));
         node.getJson("/eureka/apps/delta");
 

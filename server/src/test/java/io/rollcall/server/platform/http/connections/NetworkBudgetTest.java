@@ -5,8 +5,8 @@ import static io.rollcall.server.platform.memory.Share.UNREAD_ANSWERS;
 import static io.rollcall.server.platform.memory.Share.UNREAD_FRAMES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -48,7 +48,7 @@ class NetworkBudgetTest {
     private static SSLContext trusted;
 
     private final List<HttpConnection> connections = new ArrayList<>();
-    private SteeredNode node;
+    private LocalNode node;
     private int changes;
 
     @BeforeAll
@@ -64,7 +64,7 @@ class NetworkBudgetTest {
                 "tls.certificates-file=" + identity.certificate(),
                 "tls.required=false",
                 "workers=2"));
-        node = SteeredNode.withHeap(heapMib * MIB, all.toArray(String[]::new));
+        node = LocalNode.withHeap(heapMib * MIB, all.toArray(String[]::new));
         node.register("SMALL", "s-1");
     }
 
@@ -102,7 +102,7 @@ class NetworkBudgetTest {
     private void registerLarge(int count, int bytes) {
         for (int i = 0; i < count; i++) {
             node.register(
-                    SteeredNode.instance("LARGE", "large-" + i).withMoreMetadata(Map.of("text", "x".repeat(bytes))));
+                    LocalNode.instance("LARGE", "large-" + i).withMoreMetadata(Map.of("text", "x".repeat(bytes))));
         }
     }
 

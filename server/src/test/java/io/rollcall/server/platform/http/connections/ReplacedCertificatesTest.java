@@ -2,7 +2,7 @@ package io.rollcall.server.platform.http.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.TestAuthority;
@@ -49,7 +49,7 @@ class ReplacedCertificatesTest {
         SSLContext trusted = authority.trusted();
         List<Thread> threads = new ArrayList<>();
         List<AtomicLong> renewals = new ArrayList<>();
-        try (SteeredNode node = new SteeredNode("tls.key-file=" + key, "tls.certificates-file=" + certificate)) {
+        try (LocalNode node = new LocalNode("tls.key-file=" + key, "tls.certificates-file=" + certificate)) {
             for (int i = 0; i < CLIENTS; i++) {
                 String instance = "shop-" + i;
                 node.register("SHOP", instance);

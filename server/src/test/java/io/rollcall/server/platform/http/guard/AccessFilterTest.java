@@ -8,8 +8,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
@@ -65,14 +65,14 @@ class AccessFilterTest {
         AUDIT.setLevel(null);
     }
 
-    private static HttpAnswer send(SteeredNode node, String method, String path, String caller) {
+    private static HttpAnswer send(LocalNode node, String method, String path, String caller) {
         return node.send(method, path, "", "Authorization", AccessList.basic(caller));
     }
 
     @Test
     void a_refusal_names_its_cause_and_asks_browsers_for_a_password() throws IOException {
         AccessList list = new AccessList(folder).add("orders", "register=ORDERS*,CART");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 HttpAnswer answer = connection.ask("GET /eureka/apps HTTP/1.1\r\nHost: registry:8761\r\n\r\n");
                 assertThat(answer.status()).isEqualTo(401);
@@ -99,7 +99,7 @@ class AccessFilterTest {
 
     @Test
     void the_refusal_of_a_head_request_has_no_body_and_that_of_a_large_body_can_be_read() throws IOException {
-        try (SteeredNode node = SteeredNode.of(new AccessList(folder).settings(), true)) {
+        try (LocalNode node = LocalNode.of(new AccessList(folder).settings(), true)) {
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 assertThat(connection
                                 .ask("HEAD /eureka/apps HTTP/1.1\r\nHost: h\r\n\r\n")
@@ -122,7 +122,7 @@ class AccessFilterTest {
                 .add("orders", "register=*")
                 .add("page", "read")
                 .add("ops", "read");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true);
+        try (LocalNode node = LocalNode.of(list.settings(), true);
                 WatchReader kept = new WatchReader(node.port(), "", AccessList.basic("ops"));
                 WatchReader removed = new WatchReader(node.port(), "", AccessList.basic("page"))) {
             node.register("ORDERS", "o-1");
@@ -141,14 +141,13 @@ class AccessFilterTest {
     @Test
     void requests_continue_after_the_check_of_a_chosen_password() throws IOException {
         AccessList list = new AccessList(folder).addSlowShop("register=ORDERS");
-        String body =
-                new String(EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        String body = new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
         String login = "Authorization: " + AccessList.basic("shop") + "\r\n";
         String register = new String(HttpConnection.post("/eureka/apps/ORDERS", login, body), StandardCharsets.UTF_8);
         String renew = "PUT " + RENEWAL + " HTTP/1.1\r\nHost: h\r\n" + login + "\r\n";
         for (boolean withLane : new boolean[] {true, false}) {
             for (int cut : new int[] {register.length(), register.length() - 100}) {
-                try (SteeredNode node = SteeredNode.of(list.settings(), withLane);
+                try (LocalNode node = LocalNode.of(list.settings(), withLane);
                         HttpConnection connection = new HttpConnection(node.port())) {
                     connection.send(register.substring(0, cut));
                     connection.send(register.substring(cut) + renew + renew);
@@ -165,7 +164,7 @@ class AccessFilterTest {
     @Test
     void a_client_that_leaves_during_the_check_of_its_password_harms_nobody() throws IOException {
         AccessList list = new AccessList(folder).addSlowShop("read");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             for (int i = 0; i < 3; i++) {
                 try (HttpConnection leaving = new HttpConnection(node.port())) {
                     leaving.send("GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAuthorization: "
@@ -179,7 +178,7 @@ class AccessFilterTest {
     @Test
     void too_many_wrong_passwords_are_answered_429() {
         AccessList list = new AccessList(folder).addShop("read").add("shop", "read");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             // The generated secret has the same text as the password, and is checked first.
             assertThat(send(node, "GET", "/eureka/apps", "shop").status()).isEqualTo(200);
             for (int i = 0; i < 10; i++) {
@@ -198,7 +197,7 @@ class AccessFilterTest {
         Map<String, String> settings =
                 new TreeMap<>(new AccessList(folder).add("page", "read").settings());
         settings.put("access.anonymous", "all");
-        try (SteeredNode node = SteeredNode.of(settings, true)) {
+        try (LocalNode node = LocalNode.of(settings, true)) {
             node.register("ORDERS", "o-1");
             node.put(RENEWAL, "User-Agent", "Java/17").expect(200);
             node.put(RENEWAL, "User-Agent", "old", "Authorization", AccessList.basic("page", "wrong"))
@@ -232,7 +231,7 @@ class AccessFilterTest {
         settings.put("tls.key-file", identity.key().toString());
         settings.put("tls.certificates-file", identity.certificate().toString());
         settings.put("tls.required", "false");
-        try (SteeredNode node = SteeredNode.of(settings, true)) {
+        try (LocalNode node = LocalNode.of(settings, true)) {
             var access = send(node, "GET", "/api/v1/cluster", "page").json().path("access");
             assertThat(access.path("admitsAnonymous").asBoolean()).isFalse();
             assertThat(access.path("unsecured"))
@@ -252,8 +251,8 @@ class AccessFilterTest {
     void callers_learn_their_identity() {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS*,CART").add("ops", "admin");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true);
-                SteeredNode open = new SteeredNode()) {
+        try (LocalNode node = LocalNode.of(list.settings(), true);
+                LocalNode open = new LocalNode()) {
             assertThat(send(node, "GET", "/api/v1/identity", "orders").text())
                     .isEqualTo("{\"name\":\"orders\",\"role\":\"register\",\"patterns\":[\"ORDERS*\",\"CART\"]}");
             assertThat(send(node, "GET", "/api/v1/identity", "ops").text())
@@ -266,7 +265,7 @@ class AccessFilterTest {
     @Test
     void each_renewal_of_a_batch_is_checked() {
         AccessList list = new AccessList(folder).add("orders", "register=ORDERS");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             node.register("ORDERS", "o-1");
             node.register("CART", "c-1");
             String batch = "{\"renewals\":[{\"app\":\"CART\",\"id\":\"c-1\"},{\"app\":\"orders\",\"id\":\"o-1\"},"
@@ -287,7 +286,7 @@ class AccessFilterTest {
     void refusals_and_changes_by_operators_are_audited() {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS").add("ops", "operate");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             node.register("ORDERS", "o-1");
             send(node, "PUT", RENEWAL, "orders").expect(200);
             send(node, "GET", "/eureka/apps", "ops").expect(200);
@@ -315,7 +314,7 @@ class AccessFilterTest {
                                 + " known here");
     }
 
-    private static HttpAnswer post(SteeredNode node, String path, String body, String caller) {
+    private static HttpAnswer post(LocalNode node, String path, String body, String caller) {
         return node.send(
                 "POST", path, body, "Content-Type", "application/json", "Authorization", AccessList.basic(caller));
     }
@@ -325,10 +324,9 @@ class AccessFilterTest {
     void audit_lines_have_the_instance_and_the_outcome(boolean withLane) {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS").add("ops", "admin");
-        String body =
-                new String(EurekaJson.registration(SteeredNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        String body = new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
         String batch = "{\"renewals\":[{\"app\":\"ORDERS\",\"id\":\"o-1\"},{\"app\":\"CART\",\"id\":\"c-1\"}]}";
-        try (SteeredNode node = SteeredNode.of(list.settings(), withLane)) {
+        try (LocalNode node = LocalNode.of(list.settings(), withLane)) {
             post(node, "/eureka/apps/ORDERS", body, "ops").expect(204);
             post(node, "/api/v1/renewals", batch, "ops").expect(200);
             post(node, "/api/v1/renewals", batch, "orders").expect(200);
@@ -352,8 +350,8 @@ class AccessFilterTest {
 
     @Test
     void an_operator_who_leaves_before_the_answer_is_audited() throws IOException {
-        try (SteeredNode node =
-                SteeredNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
+        try (LocalNode node =
+                LocalNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
             try (HttpConnection leaving = new HttpConnection(node.port())) {
                 leaving.send("POST /eureka/apps/ORDERS HTTP/1.1\r\nHost: h\r\nContent-Length: 9\r\n"
                         + "Expect: 100-continue\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n");
@@ -368,7 +366,7 @@ class AccessFilterTest {
     @Test
     void an_error_in_the_access_file_shows_in_warnings_and_metrics_until_it_is_corrected() throws IOException {
         AccessList list = new AccessList(folder).add("page", "read");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 0");
 
             Files.writeString(list.path(), "\nops my-password sha256:" + "a".repeat(64));
@@ -393,7 +391,7 @@ class AccessFilterTest {
     @Test
     void a_wrong_access_file_stops_the_start() throws IOException {
         Path file = Files.writeString(folder.resolve("wrong"), "orders read secret");
-        assertThatThrownBy(() -> SteeredNode.of(Map.of("access.file", file.toString()), true))
+        assertThatThrownBy(() -> LocalNode.of(Map.of("access.file", file.toString()), true))
                 .hasMessageStartingWith("access.file: " + file + ", line 1: the secret is neither");
     }
 
@@ -401,7 +399,7 @@ class AccessFilterTest {
     void a_page_under_a_host_name_may_change_a_node_that_asks_for_credentials() {
         AccessList list = new AccessList(folder).add("ops", "admin");
         List<String> hosts = List.of("registry.example.org", "evil.test");
-        try (SteeredNode node = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode node = LocalNode.of(list.settings(), true)) {
             for (String host : hosts) {
                 String request = "DELETE /api/v1/protection HTTP/1.1\r\nHost: registry.example.org\r\nOrigin: http://"
                         + host + "\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n";

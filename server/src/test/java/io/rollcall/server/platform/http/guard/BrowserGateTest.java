@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -29,12 +29,12 @@ class BrowserGateTest {
     private static final InstanceKey ONE = new InstanceKey("ORDERS", "o-1");
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode("browser.origins=https://registry.example.org");
+    private final LocalNode node = new LocalNode("browser.origins=https://registry.example.org");
 
     /** All routes of the table that may change something, so also each new one. */
     static Set<String> changes() {
         Set<String> changes = new TreeSet<>(Set.of("POST " + PeerHeaders.HELLO, "OPTIONS /eureka/apps/ORDERS/o-1"));
-        try (SteeredNode any = new SteeredNode()) {
+        try (LocalNode any = new LocalNode()) {
             any.routeLabels().stream()
                     .filter(label -> label.matches("(POST|PUT|DELETE|PATCH) .*"))
                     .forEach(label -> changes.add(withNames(label)));

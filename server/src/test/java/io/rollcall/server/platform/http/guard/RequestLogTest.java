@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
@@ -62,7 +62,7 @@ class RequestLogTest {
 
     @Test
     void each_answer_is_logged_whoever_gives_it() throws IOException {
-        try (SteeredNode node = new SteeredNode("log.requests=true")) {
+        try (LocalNode node = new LocalNode("log.requests=true")) {
             node.register("ORDERS", "o-1");
             node.put("/eureka/apps/ORDERS/o-1").expect(200);
             assertThat(node.plainRenewals()).isOne();
@@ -89,7 +89,7 @@ class RequestLogTest {
 
     @Test
     void a_request_line_that_cannot_be_read_is_logged() throws IOException {
-        try (SteeredNode node = new SteeredNode("log.requests=true");
+        try (LocalNode node = new LocalNode("log.requests=true");
                 HttpConnection connection = new HttpConnection(node.port())) {
             assertThat(connection.ask("GET / HTTP/7.0 x\r\nHost: h\r\n\r\n").isGood())
                     .isFalse();
@@ -102,7 +102,7 @@ class RequestLogTest {
         AccessList list = new AccessList(folder).add("orders", "register=ORDERS");
         Map<String, String> settings = new TreeMap<>(list.settings());
         settings.put("log.requests", "true");
-        try (SteeredNode node = SteeredNode.of(settings, true)) {
+        try (LocalNode node = LocalNode.of(settings, true)) {
             node.register("ORDERS", "o-1");
             node.put("/eureka/apps/ORDERS/o-1", "Authorization", AccessList.basic("orders"))
                     .expect(200);
@@ -120,14 +120,14 @@ class RequestLogTest {
         Map<String, String> settings =
                 new TreeMap<>(new AccessList(folder).add("orders", "read").settings());
         settings.put("log.requests", "true");
-        try (SteeredNode node = SteeredNode.of(settings, true)) {
+        try (LocalNode node = LocalNode.of(settings, true)) {
             assertThat(loggedName(node, "orders-secret", "orders")).isEqualTo("?");
             assertThat(loggedName(node, "orders", "wrong")).isEqualTo("orders");
             String generated = GeneratedSecret.generate(new Random(1));
             assertThat(loggedName(node, "removed", generated)).isEqualTo("removed");
             assertThat(loggedName(node, generated, generated)).isEqualTo("?");
         }
-        try (SteeredNode open = new SteeredNode("log.requests=true")) {
+        try (LocalNode open = new LocalNode("log.requests=true")) {
             assertThat(loggedName(open, "password", "")).isEqualTo("?");
             assertThat(loggedName(open, GeneratedSecret.generate(new Random(1)), "orders"))
                     .isEqualTo("?");
@@ -135,7 +135,7 @@ class RequestLogTest {
         }
     }
 
-    private String loggedName(SteeredNode node, String name, String secret) {
+    private String loggedName(LocalNode node, String name, String secret) {
         node.get("/eureka/apps", "Authorization", AccessList.basic(name, secret));
         String line = nextLine();
         return line.substring(line.lastIndexOf(' ') + 1);
@@ -143,7 +143,7 @@ class RequestLogTest {
 
     @Test
     void by_default_nothing_is_logged() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.get("/health/live").expect(200);
         }
         assertThat(lines).isEmpty();

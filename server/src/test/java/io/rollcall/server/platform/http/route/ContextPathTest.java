@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -49,7 +49,7 @@ class ContextPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"/registry", "/infra/registry", "/eureka", "/api"})
     void routes_and_their_fast_paths_answer_below_the_prefix_and_at_the_root(String prefix) {
-        try (SteeredNode node = new SteeredNode("http.context-path=" + prefix)) {
+        try (LocalNode node = new LocalNode("http.context-path=" + prefix)) {
             for (String root : List.of(prefix, "")) {
                 RawRequest.json("POST", root + "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
                         .sendTo(node)
@@ -80,7 +80,7 @@ class ContextPathTest {
     void access_rules_and_their_messages_apply_below_the_prefix(@TempDir Path folder) throws Exception {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         TestIdentity identity = authority.issue("node");
-        try (SteeredNode node = new SteeredNode(
+        try (LocalNode node = new LocalNode(
                 BELOW_REGISTRY,
                 "access.file="
                         + new AccessList(folder)
@@ -100,7 +100,7 @@ class ContextPathTest {
 
     @Test
     void commands_take_the_url_with_the_prefix_in_every_form() {
-        try (SteeredNode node = new SteeredNode(BELOW_REGISTRY)) {
+        try (LocalNode node = new LocalNode(BELOW_REGISTRY)) {
             node.register("SHOP", "s-1");
 
             for (String path : List.of("/registry", "/registry/", "/registry/eureka", "/registry/eureka/", "")) {
@@ -123,7 +123,7 @@ class ContextPathTest {
             b.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "at-b"))
                     .expect(204);
 
-            Eventually.until(() -> a.instance("SHOP", "at-b") != null && b.instance("SHOP", "at-a") != null);
+            Eventually.until(() -> a.find("SHOP", "at-b") != null && b.find("SHOP", "at-a") != null);
             Eventually.until(
                     () -> a.json("/api/v1/cluster").at("/peers/0/link").asText().equals("UP"));
         }

@@ -3,8 +3,8 @@ package io.rollcall.server.platform.http.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -48,7 +48,7 @@ class NginxTest {
 
     @Test
     void clients_watchers_commands_and_the_page_work_through_the_proxy() throws Exception {
-        try (SteeredNode node = new SteeredNode(BELOW_REGISTRY, "browser.origins=" + origin);
+        try (LocalNode node = new LocalNode(BELOW_REGISTRY, "browser.origins=" + origin);
                 Nginx nginx = new Nginx(folder, identity, port, node.port());
                 HttpConnection watcher = new HttpConnection(port, authority.trusted())) {
             HttpTarget proxy = authority.at(port);
@@ -77,7 +77,7 @@ class NginxTest {
 
     @Test
     void no_client_can_pose_as_a_eureka_server() throws Exception {
-        try (SteeredNode node = new SteeredNode(BELOW_REGISTRY);
+        try (LocalNode node = new LocalNode(BELOW_REGISTRY);
                 Nginx nginx = new Nginx(folder, identity, port, node.port())) {
             HttpTarget proxy = authority.at(port);
             for (String batch : List.of(
@@ -110,7 +110,7 @@ class NginxTest {
     @Test
     void no_message_advises_to_send_a_secret_without_tls() throws Exception {
         Path access = new AccessList(folder).add("ops", "admin").path();
-        try (SteeredNode node = new SteeredNode(BELOW_REGISTRY, "access.file=" + access);
+        try (LocalNode node = new LocalNode(BELOW_REGISTRY, "access.file=" + access);
                 Nginx nginx = new Nginx(folder, identity, port, node.port())) {
             String url = origin + "/registry";
             String trusted = authority.certificate().toString();

@@ -3,9 +3,9 @@ package io.rollcall.server.platform.http.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -83,7 +83,7 @@ class RouteTableTest {
 
     @Test
     void a_route_without_a_declaration_fails_the_start() {
-        assertThatThrownBy(() -> new SteeredNode(later -> List.of(new Undeclared())))
+        assertThatThrownBy(() -> new LocalNode(later -> List.of(new Undeclared())))
                 .hasMessageStartingWith("Undeclared.forgotten has no @RoutePolicy");
     }
 
@@ -184,7 +184,7 @@ class RouteTableTest {
     @Test
     void jersey_finds_a_method_for_each_route_of_the_table() {
         Set<String> reached = new TreeSet<>();
-        try (SteeredNode node = new SteeredNode(later -> List.of(new Choice()))) {
+        try (LocalNode node = new LocalNode(later -> List.of(new Choice()))) {
             for (Route route : node.routes()) {
                 if (route.handler() instanceof JerseyHandler && !route.label().startsWith("HEAD")) {
                     String[] label = route.label().split(" ", -1);
@@ -204,8 +204,8 @@ class RouteTableTest {
     /** If this list grows, a test must compare the new answers with those of the resource, as the named tests do. */
     @Test
     void the_answers_of_each_fast_path_are_compared_with_the_resource() {
-        try (SteeredNode node = new SteeredNode();
-                SteeredNode without = SteeredNode.withoutLane()) {
+        try (LocalNode node = new LocalNode();
+                LocalNode without = LocalNode.withoutLane()) {
             assertThat(node.routes().stream()
                             .filter(route -> route.fastPath() != null)
                             .map(Route::label))
@@ -221,7 +221,7 @@ class RouteTableTest {
 
     @Test
     void unusual_spellings_are_corrected_in_front_of_the_first_name() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             assertThat(node.get("//eureka/%20apps//").status()).isEqualTo(404);
             assertThat(node.get("//api//v1/%20version").status()).isEqualTo(200);
         }

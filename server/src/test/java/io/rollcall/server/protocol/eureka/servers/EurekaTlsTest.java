@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.testkit.Eventually;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.TlsMock;
 import java.net.URI;
@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A Eureka server at an https address, with a certificate that Java does not trust by default. */
 class EurekaTlsTest {
     private static final String BATCH = "/eureka/peerreplication/batch/";
+
+    private final VirtualTime time = new VirtualTime();
 
     private final Path folder;
     private TestIdentity identity;
@@ -59,22 +61,22 @@ class EurekaTlsTest {
     void a_node_with_the_configured_certificate_replicates() throws Exception {
         Map<String, String> known =
                 Map.of("eureka-peers-certificates-file", identity.certificate().toString());
-        try (NodeBeside node = new NodeBeside("new", address(), known)) {
-            Eventually.until(node::isReady);
+        try (NodeBeside node = new NodeBeside(time, "new", address(), known)) {
+            time.passUntil(node::isReady);
             node.register(instance("o-1"));
 
-            Eventually.until(
+            time.passUntil(
                     () -> !old.findAll(postRequestedFor(urlEqualTo(BATCH))).isEmpty());
-            Eventually.until(() -> node.peer().path("link").asText().equals("UP"));
+            time.passUntil(() -> node.peer().path("link").asText().equals("UP"));
         }
     }
 
     @Test
     void a_node_without_the_certificate_sends_nothing() throws Exception {
-        try (NodeBeside node = new NodeBeside("new", address(), Map.of())) {
-            Eventually.until(node::isReady);
+        try (NodeBeside node = new NodeBeside(time, "new", address(), Map.of())) {
+            time.passUntil(node::isReady);
             node.register(instance("o-1"));
-            Eventually.until(() -> node.peer().path("link").asText().equals("DOWN"));
+            time.passUntil(() -> node.peer().path("link").asText().equals("DOWN"));
 
             assertThat(node.peer().path("detail").asText()).contains("certificate");
             assertThat(old.getAllServeEvents()).isEmpty();

@@ -2,9 +2,9 @@ package io.rollcall.server.protocol.eureka.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
-import io.rollcall.testkit.Eventually;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -68,9 +68,9 @@ class EurekaTrustTest {
 
     @Test
     void an_unknown_caller_is_refused_and_counted_and_a_configured_server_is_accepted() {
-        try (NodeBeside node = new NodeBeside("open", ELSEWHERE, OPEN)) {
+        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", ELSEWHERE, OPEN)) {
             String right = CredentialsFile.basic("sam:secret");
-            Eventually.until(() -> batch(node, "Authorization", right) == 200);
+            node.time.passUntil(() -> batch(node, "Authorization", right) == 200);
             long refused = node.eureka().path("received").path("refusedCallers").asLong();
             assertThat(batch(node)).isEqualTo(403);
             assertThat(batch(node, "Authorization", CredentialsFile.basic("sam:wrong")))
@@ -84,17 +84,17 @@ class EurekaTrustTest {
     @ParameterizedTest
     @ValueSource(strings = {"X-Forwarded-For", "X-Real-IP", "Forwarded", "DiscoveryIdentity-Id", "Via"})
     void no_header_makes_an_unknown_caller_a_eureka_server(String header) {
-        try (NodeBeside node = new NodeBeside("open", ELSEWHERE, OPEN)) {
+        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", ELSEWHERE, OPEN)) {
             String right = CredentialsFile.basic("sam:secret");
-            Eventually.until(() -> batch(node, "Authorization", right) == 200);
+            node.time.passUntil(() -> batch(node, "Authorization", right) == 200);
             assertThat(batch(node, header, "192.0.2.1")).isEqualTo(403);
         }
     }
 
     @Test
     void a_server_is_recognised_by_the_addresses_of_its_host_name() {
-        try (NodeBeside node = new NodeBeside("open", "http://localhost:1/eureka/", OPEN)) {
-            Eventually.until(() -> batch(node) == 200);
+        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", "http://localhost:1/eureka/", OPEN)) {
+            node.time.passUntil(() -> batch(node) == 200);
         }
     }
 }

@@ -3,22 +3,24 @@ package io.rollcall.server.protocol.eureka.servers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.rollcall.client.model.Instance;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
 import java.util.HashMap;
 import java.util.Map;
 
 /** A Rollcall node that replicates with Eureka servers. */
-final class NodeBeside extends RunningNode {
+final class NodeBeside extends LocalNode {
     static final long DIRTY = 1_763_800_000_000L;
 
-    NodeBeside(String name, String eurekaPeers, Map<String, String> more) {
-        super(settings(name, eurekaPeers, more));
+    NodeBeside(VirtualTime time, String name, String eurekaPeers, Map<String, String> more) {
+        super(with(settings(name, eurekaPeers, more)).on(time));
     }
 
-    NodeBeside(String name, String eurekaPeers) {
-        this(name, eurekaPeers, Map.of());
+    NodeBeside(VirtualTime time, String name, String eurekaPeers) {
+        this(time, name, eurekaPeers, Map.of());
     }
 
     private static Map<String, String> settings(String name, String eurekaPeers, Map<String, String> more) {
@@ -32,8 +34,11 @@ final class NodeBeside extends RunningNode {
         return Instances.up("ORDERS", id).withLastDirtyTimestamp(DIRTY);
     }
 
-    void register(Instance instance) {
+    /** Registers through the Eureka API. */
+    @Override
+    public InstanceKey register(Instance instance) {
         post("/eureka/apps/ORDERS", InstanceBody.of(instance)).expect(204);
+        return instance.key();
     }
 
     int renew(String id) {

@@ -15,30 +15,58 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.extension.ResponseTransformerV2;
 import com.github.tomakehurst.wiremock.http.Fault;
+import com.github.tomakehurst.wiremock.http.Response;
+import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that replicates over real HTTP with a scripted Eureka server. */
-@Tag("waiting")
 class OldPeerOverHttpTest {
     private static final String BATCH = "/eureka/peerreplication/batch/";
     private static final String NOTHING =
             "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
 
-    private final WireMockServer old =
-            new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
+    private final VirtualTime time = new VirtualTime();
+
+    private final HeldAnswer held = new HeldAnswer();
+    private final WireMockServer old = new WireMockServer(
+            wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(held));
     private @Nullable NodeBeside running;
+
+    /** Delays the answers that name it until the test releases them. */
+    private static final class HeldAnswer implements ResponseTransformerV2 {
+        final CompletableFuture<Void> release = new CompletableFuture<>();
+
+        @Override
+        public Response transform(Response response, ServeEvent event) {
+            release.join();
+            return response;
+        }
+
+        @Override
+        public boolean applyGlobally() {
+            return false;
+        }
+
+        @Override
+        public String getName() {
+            return "held";
+        }
+    }
 
     @BeforeEach
     void start() {
@@ -49,6 +77,7 @@ class OldPeerOverHttpTest {
 
     @AfterEach
     void stop() {
+        held.release.complete(null);
         if (running != null) {
             running.close();
         }
@@ -64,14 +93,14 @@ class OldPeerOverHttpTest {
     }
 
     private NodeBeside node(String peers, Map<String, String> more) {
-        NodeBeside started = new NodeBeside("new", peers, more);
+        NodeBeside started = new NodeBeside(time, "new", peers, more);
         running = started;
         return started;
     }
 
     private NodeBeside readyNode() {
         NodeBeside node = node();
-        Eventually.until(node::isReady);
+        time.passUntil(node::isReady);
         return node;
     }
 
@@ -79,7 +108,7 @@ class OldPeerOverHttpTest {
     private NodeBeside nodeWithInstance() {
         NodeBeside node = readyNode();
         node.register(instance("o-1"));
-        Eventually.until(() -> batches().size() == 1);
+        time.passUntil(() -> batches().size() == 1);
         return node;
     }
 
@@ -87,8 +116,8 @@ class OldPeerOverHttpTest {
         old.stubFor(post(urlEqualTo(BATCH)).willReturn(answer));
     }
 
-    private static void awaitLink(NodeBeside node, String state) {
-        Eventually.until(() -> node.peer().path("link").asText().equals(state));
+    private void awaitLink(NodeBeside node, String state) {
+        time.passUntil(() -> node.peer().path("link").asText().equals(state));
     }
 
     private List<String> batches() {
@@ -121,7 +150,7 @@ class OldPeerOverHttpTest {
         assertThat(item.path("instanceInfo").path("instanceId").asText()).isEqualTo("o-1");
         assertThat(item.path("instanceInfo").path("dataCenterInfo").has("@class"))
                 .isTrue();
-        Eventually.until(() -> node.peer().at("/sent/bytesSent").asLong() > 0);
+        time.passUntil(() -> node.peer().at("/sent/bytesSent").asLong() > 0);
         assertThat(node.peer().path("link").asText()).isEqualTo("UP");
         assertThat(node.peer().at("/sent/items/Register").asInt()).isEqualTo(1);
         assertThat(node.peer().at("/sent/bytesSent").asLong())
@@ -137,12 +166,12 @@ class OldPeerOverHttpTest {
                 .path("applications")
                 .path("application")
                 .path(0);
-        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(json).withFixedDelay(500)));
+        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(json).withTransformers(held.getName())));
         NodeBeside node = node();
         node.send("GET", "/eureka/apps", "").expect(503);
         assertThat(node.isReady()).isFalse();
-        Eventually.until(node::isReady);
-
+        held.release.complete(null);
+        time.passUntil(node::isReady);
         String app = first.path("name").asText();
         node.send("GET", "/eureka/apps/" + app, "").expect(200);
         assertThat(node.send("GET", "/api/v1/applications/" + app, "").text()).contains("\"onlyThroughEureka\":true");
@@ -156,7 +185,7 @@ class OldPeerOverHttpTest {
         old.stop();
         NodeBeside node = node(gone, Map.of());
         assertThat(node.isReady()).isFalse();
-        Eventually.until(node::isReady);
+        time.passUntil(node::isReady);
         assertThat(node.peer().path("met").path("failure").asText()).isNotEmpty();
     }
 
@@ -166,11 +195,10 @@ class OldPeerOverHttpTest {
         answers(okJson(
                 "{\"responseList\":[{\"statusCode\":409,\"responseEntity\":{\"port\":{\"$\":70000},\"x\":[{}]}}]}"));
         node.renew("o-1");
-        Eventually.until(() -> node.peer().at("/sent/counters/conflictsIgnored").asInt() == 1);
+        time.passUntil(() -> node.peer().at("/sent/counters/conflictsIgnored").asInt() == 1);
         answers(okJson("{\"responseList\":[{"));
         node.renew("o-1");
-        Eventually.until(
-                () -> node.peer().at("/sent/counters/unreadableReplies").asInt() == 1);
+        time.passUntil(() -> node.peer().at("/sent/counters/unreadableReplies").asInt() == 1);
         assertThat(node.told("o-1").path("hostName").asText()).isEqualTo("o-1.example");
     }
 
@@ -190,9 +218,10 @@ class OldPeerOverHttpTest {
     @Test
     void the_last_changes_are_sent_when_the_node_stops() {
         NodeBeside node = node(address(), Map.of("eureka-peers-delay", "5s"));
-        Eventually.until(node::isReady);
+        time.passUntil(node::isReady);
         node.register(instance("o-1"));
         node.close();
+        Eventually.until(() -> !batches().isEmpty());
         assertThat(batches()).hasSize(1).allMatch(batch -> batch.contains("\"action\":\"Register\""));
     }
 
@@ -201,7 +230,7 @@ class OldPeerOverHttpTest {
         NodeBeside node = readyNode();
         answers(aResponse().withStatus(302).withHeader("Location", address() + "elsewhere"));
         node.register(instance("o-1"));
-        Eventually.until(() -> node.peer().at("/sent/refusedBatches/302").asInt() == 1);
+        time.passUntil(() -> node.peer().at("/sent/refusedBatches/302").asInt() == 1);
         assertThat(node.peer().path("detail").asText()).contains("leads elsewhere");
         assertThat(old.getAllServeEvents())
                 .noneMatch(event -> event.getRequest().getUrl().endsWith("elsewhere"));
@@ -210,9 +239,9 @@ class OldPeerOverHttpTest {
     @Test
     void credentials_are_sent_to_the_server_and_appear_nowhere_else() {
         NodeBeside node = node(address().replace("//", "//sam:s%40cret@"), Map.of());
-        Eventually.until(node::isReady);
+        time.passUntil(node::isReady);
         node.register(instance("o-1"));
-        Eventually.until(() -> !batches().isEmpty());
+        time.passUntil(() -> !batches().isEmpty());
 
         old.verify(postRequestedFor(urlEqualTo(BATCH))
                 .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:s@cret"))));
@@ -227,11 +256,25 @@ class OldPeerOverHttpTest {
     void credentials_can_come_from_a_file(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("credentials"), "sam:secret\n");
         NodeBeside node = node(address(), Map.of("eureka-peers-credentials-file", file.toString()));
-        Eventually.until(node::isReady);
+        time.passUntil(node::isReady);
         node.register(instance("o-1"));
-        Eventually.until(() -> !batches().isEmpty());
+        time.passUntil(() -> !batches().isEmpty());
         old.verify(postRequestedFor(urlEqualTo(BATCH))
                 .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:secret"))));
+    }
+
+    @Test
+    void a_ready_node_stays_ready_when_its_first_eureka_server_appears(@TempDir Path folder) throws Exception {
+        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(aResponse().withStatus(503)));
+        Path file = Files.writeString(folder.resolve("peers"), "# to come\n");
+        NodeBeside node = node("file:" + file, Map.of("sync.timeout", "5m"));
+        time.passUntil(node::isReady);
+
+        Files.writeString(file, address());
+        time.passUntil(() -> !node.peer().isMissingNode());
+
+        assertThat(node.isReady()).isTrue();
+        node.get("/eureka/apps").expect(200);
     }
 
     @Test
@@ -240,15 +283,16 @@ class OldPeerOverHttpTest {
         NodeBeside node = node("file:" + file, Map.of());
         node.register(instance("o-1"));
         Files.writeString(file, node.serviceUrl() + "\n" + address() + "\n");
-        Eventually.until(() -> !batches().isEmpty());
+        time.passUntil(() -> !batches().isEmpty());
 
         assertThat(batches().get(0)).contains("o-1");
-        Eventually.until(
+        time.passUntil(
                 () -> node.eureka().path("peers").findValuesAsText("link").equals(List.of("UP", "SELF")));
         Files.writeString(file, node.serviceUrl() + "\n");
-        Eventually.until(() -> node.eureka().path("peers").size() == 1);
+        time.passUntil(() -> node.eureka().path("peers").size() == 1);
         int before = batches().size();
         node.register(instance("o-2"));
+        time.pass(Duration.ofSeconds(1));
         assertThat(node.has("o-2")).isTrue();
         assertThat(batches()).hasSize(before);
     }

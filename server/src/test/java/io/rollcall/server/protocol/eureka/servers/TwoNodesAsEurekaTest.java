@@ -4,9 +4,10 @@ import static io.rollcall.server.protocol.eureka.servers.NodeBeside.DIRTY;
 import static io.rollcall.server.protocol.eureka.servers.NodeBeside.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.testkit.Eventually;
+import io.rollcall.server.node.VirtualTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two Rollcall nodes that treat each other as Eureka servers: both sides of the protocol, in both directions. */
 class TwoNodesAsEurekaTest {
+
+    private final VirtualTime time = new VirtualTime();
+
     @AutoClose
     @SuppressWarnings("NullAway.Init")
     private NodeBeside one;
@@ -25,16 +29,16 @@ class TwoNodesAsEurekaTest {
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         Path peers = Files.writeString(folder.resolve("peers"), "# to come\n");
-        one = new NodeBeside("one", "file:" + peers);
+        one = new NodeBeside(time, "one", "file:" + peers);
         one.register(instance("first"));
-        other = new NodeBeside("other", one.serviceUrl());
+        other = new NodeBeside(time, "other", one.serviceUrl());
         other.register(instance("second"));
         Files.writeString(peers, other.serviceUrl());
-        // A starting node answers 503 again from when it learns of its first Eureka server until it has read that one.
-        Eventually.until(() -> !one.peer().isMissingNode());
-        Eventually.until(one::isReady);
-        Eventually.until(other::isReady);
-        Eventually.until(() -> one.has("second") && other.has("first"));
+
+        time.passUntil(() -> !one.peer().isMissingNode());
+        time.passUntil(one::isReady);
+        time.passUntil(other::isReady);
+        time.passUntil(() -> one.has("second") && other.has("first"));
     }
 
     private static boolean isOnlyThroughEureka(NodeBeside node, String id) {
@@ -60,19 +64,20 @@ class TwoNodesAsEurekaTest {
     @Test
     void status_metadata_and_cancel_are_replicated_once_and_not_returned() {
         one.send("PUT", "/eureka/apps/ORDERS/first/status?value=OUT_OF_SERVICE", "");
-        Eventually.until(() -> other.told("first").path("status").asText().equals("OUT_OF_SERVICE"));
+        time.passUntil(() -> other.told("first").path("status").asText().equals("OUT_OF_SERVICE"));
         one.send("DELETE", "/eureka/apps/ORDERS/first/status?value=UP", "");
-        Eventually.until(() -> other.told("first").path("status").asText().equals("UP"));
+        time.passUntil(() -> other.told("first").path("status").asText().equals("UP"));
         assertThat(other.told("first").path("overriddenStatus").isNull()).isTrue();
         one.send("PUT", "/eureka/apps/ORDERS/first/metadata?colour=blue", "");
-        Eventually.until(() ->
+        time.passUntil(() ->
                 other.told("first").path("metadata").path("colour").asText().equals("blue"));
         one.register(instance("first").withLastDirtyTimestamp(DIRTY + 9));
-        Eventually.until(() -> !other.told("first").path("metadata").has("colour"));
+        time.passUntil(() -> !other.told("first").path("metadata").has("colour"));
         long back = one.eureka().path("received").path("items").asLong();
         one.send("DELETE", "/eureka/apps/ORDERS/first", "");
-        Eventually.until(() -> !other.has("first"));
+        time.passUntil(() -> !other.has("first"));
 
+        time.pass(Duration.ofSeconds(1));
         assertThat(one.has("first")).isFalse();
         assertThat(one.eureka().path("received").path("items").asLong()).isEqualTo(back);
     }

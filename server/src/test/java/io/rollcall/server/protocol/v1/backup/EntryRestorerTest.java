@@ -8,7 +8,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import java.util.List;
@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EntryRestorerTest {
-    private static final Instance INSTANCE = SteeredNode.instance("DB", "db-1");
+    private static final Instance INSTANCE = LocalNode.instance("DB", "db-1");
 
     private static BackupEntry entry(InstanceStatus override) {
         Registration registration = new Registration(override, 0, 0, 0, 0, 0, ActionType.ADDED, false);
         return new BackupEntry(new RegisteredInstance(INSTANCE, registration), 0);
     }
 
-    private static RestoreReport restore(SteeredNode node, BackupEntry entry) {
+    private static RestoreReport restore(LocalNode node, BackupEntry entry) {
         return new EntryRestorer(node.registry, Caller.NODE)
                 .restore(List.of(entry))
                 .join();
@@ -32,7 +32,7 @@ class EntryRestorerTest {
     @Test
     void an_entry_whose_answers_are_lost_is_restored_by_the_same_request_and_never_up_before_its_override() {
         BackupEntry entry = entry(InstanceStatus.OUT_OF_SERVICE);
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.store.simulate(Fault.UNANSWERED);
             assertThat(restore(node, entry).failure()).isPresent();
             assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
@@ -50,7 +50,7 @@ class EntryRestorerTest {
 
     @Test
     void an_entry_that_somebody_else_has_registered_meanwhile_stays() {
-        try (SteeredNode node = new SteeredNode()) {
+        try (LocalNode node = new LocalNode()) {
             node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
 
             RestoreReport report = restore(node, entry(InstanceStatus.UNKNOWN));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.server.platform.http.route.Nginx;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
@@ -18,14 +18,14 @@ import org.openqa.selenium.By;
 
 /** Tests the page below {@code http.context-path}, opened without the last slash. */
 class ContextPathBrowserTest extends HeadlessBrowserTest {
-    private static SteeredNode secured(Path folder, String origin) {
-        return new SteeredNode(
+    private static LocalNode secured(Path folder, String origin) {
+        return new LocalNode(
                 "http.context-path=/registry",
                 "browser.origins=" + origin,
                 "access.file=" + new AccessList(folder).add("ops", "admin").path());
     }
 
-    private static void assertPageWorks(SteeredNode secured, String origin) {
+    private static void assertPageWorks(LocalNode secured, String origin) {
         InstanceKey order = secured.register("ORDERS", "o-1");
         open(origin.replace("//", "//ops:" + AccessList.secret("ops") + "@") + "/registry");
         open(origin + "/registry#filter=o-1");
@@ -46,7 +46,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void the_page_works_at_the_node(@TempDir Path folder) {
-        try (SteeredNode secured = secured(folder, "")) {
+        try (LocalNode secured = secured(folder, "")) {
             assertPageWorks(secured, secured.url());
         }
     }
@@ -58,7 +58,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
         String origin = "https://127.0.0.1:" + port;
         // The certificate is self-signed.
         browser.executeCdpCommand("Security.setIgnoreCertificateErrors", Map.of("ignore", true));
-        try (SteeredNode secured = secured(folder, origin);
+        try (LocalNode secured = secured(folder, origin);
                 Nginx nginx = new Nginx(folder, TestIdentity.create(folder, "proxy"), port, secured.port())) {
             assertPageWorks(secured, origin);
         }

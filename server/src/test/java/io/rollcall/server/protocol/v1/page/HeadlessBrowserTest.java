@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.page;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ abstract class HeadlessBrowserTest {
     static ChromeDriver browser;
 
     @AutoClose
-    final SteeredNode node = new SteeredNode();
+    final LocalNode node = new LocalNode();
 
     @BeforeAll
     static void open(@TempDir Path profile) {

@@ -7,7 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.v1.ClusterReports;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +84,7 @@ class PageAccessBrowserTest extends HeadlessBrowserTest {
         browser.findElement(By.cssSelector(".mark:not([hidden])")).click();
         await(PageAccessBrowserTest::isExplained);
 
-        node.cancel(SteeredNode.instance("SHOP", "s-1").key());
+        node.cancel(LocalNode.instance("SHOP", "s-1").key());
 
         await(() -> !isExplained());
     }
@@ -117,7 +117,7 @@ class PageAccessBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void an_instance_links_to_its_home_and_status_pages() {
-        node.register(SteeredNode.instance("PAGES", "p-1")
+        node.register(LocalNode.instance("PAGES", "p-1")
                 .withLinks(new Links("http://p-1.example:8080/", "https://p-1.example/actuator/info", null, null)));
         look();
 
@@ -136,7 +136,7 @@ class PageAccessBrowserTest extends HeadlessBrowserTest {
         List<String> others =
                 List.of("javascript:alert(1)", "data:text/html,x", "//p.example/", "/info", "ftp://p.example/", "");
         for (int i = 0; i < others.size(); i++) {
-            node.register(SteeredNode.instance("PAGES", "p-" + i)
+            node.register(LocalNode.instance("PAGES", "p-" + i)
                     .withLinks(new Links(others.get(i), " " + others.get(i), null, null)));
         }
         look();
@@ -148,7 +148,7 @@ class PageAccessBrowserTest extends HeadlessBrowserTest {
     @Test
     void long_metadata_is_shortened_and_a_click_shows_all_of_it() {
         String value = "word ".repeat(100).strip();
-        node.register(SteeredNode.instance("LONG", "l-1").withMetadata(Map.of("text", value)));
+        node.register(LocalNode.instance("LONG", "l-1").withMetadata(Map.of("text", value)));
         look();
 
         WebElement cut = browser.findElement(By.cssSelector("button.long"));

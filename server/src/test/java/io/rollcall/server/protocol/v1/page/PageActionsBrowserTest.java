@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,8 +40,8 @@ class PageActionsBrowserTest extends HeadlessBrowserTest {
     @ParameterizedTest
     @CsvSource({"read, ''", "eureka, ''", "register=ORDERS*, o-1", "operate, o-1 s-1", "admin, o-1 s-1"})
     void a_user_sees_buttons_only_for_what_the_role_permits(String role, String changeable, @TempDir Path folder) {
-        try (SteeredNode secured =
-                SteeredNode.of(new AccessList(folder).add("user", role).settings(), true)) {
+        try (LocalNode secured =
+                LocalNode.of(new AccessList(folder).add("user", role).settings(), true)) {
             secured.register("ORDERS", "o-1");
             secured.register("STOCK", "s-1");
             secured.holdTen();
@@ -105,9 +105,9 @@ class PageActionsBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void an_instance_that_says_itself_that_it_is_down_stays_down_without_the_override() {
-        node.register(SteeredNode.instance("ORDERS", "o-1").withStatus(InstanceStatus.DOWN));
+        node.register(LocalNode.instance("ORDERS", "o-1").withStatus(InstanceStatus.DOWN));
         node.override(ORDER, InstanceStatus.OUT_OF_SERVICE);
-        node.register(SteeredNode.instance("ORDERS", "o-1").withStatus(InstanceStatus.DOWN));
+        node.register(LocalNode.instance("ORDERS", "o-1").withStatus(InstanceStatus.DOWN));
         look();
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
 
@@ -151,7 +151,7 @@ class PageActionsBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void a_persistent_entry_is_removed_after_a_question() {
-        InstanceKey entry = node.persist(SteeredNode.instance("ORDERS-DB", "db-1"));
+        InstanceKey entry = node.persist(LocalNode.instance("ORDERS-DB", "db-1"));
         look();
 
         click(button("Remove db-1"));

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.v1.ClusterReports;
 import io.rollcall.server.protocol.v1.SilentPeer;
@@ -43,9 +43,9 @@ class PageBrowserTest extends HeadlessBrowserTest {
 
         node.register("NEW", "n-1");
         await(() -> texts("tr.instance th").contains("n-1"));
-        node.override(SteeredNode.instance("STOCK", "s-1").key(), InstanceStatus.OUT_OF_SERVICE);
+        node.override(LocalNode.instance("STOCK", "s-1").key(), InstanceStatus.OUT_OF_SERVICE);
         await(() -> texts("tr.instance .status").contains("OUT_OF_SERVICE"));
-        node.cancel(SteeredNode.instance("ORDERS", "o-1").key());
+        node.cancel(LocalNode.instance("ORDERS", "o-1").key());
         await(() -> !texts("tr.instance th").contains("o-1"));
     }
 
@@ -53,7 +53,7 @@ class PageBrowserTest extends HeadlessBrowserTest {
     void names_with_html_are_shown_as_text() {
         String hostile = "<img src=x onerror=\"document.title='run'\">";
         String script = "<script>document.title='run'</script>";
-        node.register(SteeredNode.instance(hostile, hostile).withMetadata(Map.of(script, hostile)));
+        node.register(LocalNode.instance(hostile, hostile).withMetadata(Map.of(script, hostile)));
 
         look();
 

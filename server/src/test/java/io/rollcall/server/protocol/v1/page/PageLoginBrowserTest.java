@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.v1.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -14,11 +14,11 @@ import org.openqa.selenium.By;
 /** Tests the login of the page. A headless browser shows no login dialog, so the address contains the login. */
 class PageLoginBrowserTest extends HeadlessBrowserTest {
     private final AccessList list;
-    private final SteeredNode secured;
+    private final LocalNode secured;
 
     PageLoginBrowserTest(@TempDir Path folder) {
         list = new AccessList(folder).add("ops", "admin").add("orders", "register=ORDERS*,CART");
-        secured = SteeredNode.of(list.settings(), true);
+        secured = LocalNode.of(list.settings(), true);
     }
 
     @BeforeEach

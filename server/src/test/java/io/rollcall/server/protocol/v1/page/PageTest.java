@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.v1.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.platform.http.SteeredNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ class PageTest {
     private static final Pattern IMPORT = Pattern.compile("from \"\\./([a-z]+\\.js)\"");
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     @ParameterizedTest
     @CsvSource({
@@ -99,7 +99,7 @@ class PageTest {
     @Test
     void a_logout_refuses_a_login_once(@TempDir Path folder) {
         AccessList list = new AccessList(folder).add("ops", "admin");
-        try (SteeredNode secured = SteeredNode.of(list.settings(), true)) {
+        try (LocalNode secured = LocalNode.of(list.settings(), true)) {
             String login = AccessList.basic("ops");
             HttpAnswer refusal =
                     secured.get("/logout?attempt=7", "Authorization", login).expect(401);
@@ -117,7 +117,7 @@ class PageTest {
 
     @Test
     void browsers_open_no_login_dialog_for_requests_of_scripts(@TempDir Path folder) {
-        try (SteeredNode secured = SteeredNode.of(new AccessList(folder).settings(), true)) {
+        try (LocalNode secured = LocalNode.of(new AccessList(folder).settings(), true)) {
             assertThat(secured.get("/page.json", "X-Requested-With", "XMLHttpRequest")
                             .expect(401)
                             .header("WWW-Authenticate"))

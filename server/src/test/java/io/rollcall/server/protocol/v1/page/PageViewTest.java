@@ -7,7 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
-import io.rollcall.server.platform.http.SteeredNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.JsonText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ class PageViewTest {
     private static final int MOST_FOUND = 100;
 
     @AutoClose
-    private final SteeredNode node = new SteeredNode();
+    private final LocalNode node = new LocalNode();
 
     private JsonNode read(String query) {
         return node.get("/page.json" + query).expect(200).json();
@@ -144,7 +144,7 @@ class PageViewTest {
     void a_search_counts_the_statuses_of_all_matches_and_sends_the_first_ones_with_a_wanted_status() {
         makeLarge();
         node.register("SHOP", "s-1");
-        node.register(SteeredNode.instance("SHOP", "s-2").withStatus(InstanceStatus.DOWN));
+        node.register(LocalNode.instance("SHOP", "s-2").withStatus(InstanceStatus.DOWN));
 
         JsonNode answer = read("?filter=shop&status=DOWN");
 
@@ -165,7 +165,7 @@ class PageViewTest {
 
     @Test
     void an_instance_has_its_home_and_status_page() {
-        node.register(SteeredNode.instance("SHOP", "s-1")
+        node.register(LocalNode.instance("SHOP", "s-1")
                 .withLinks(new Links("http://s-1.example/", "http://s-1.example/info", null, null)));
 
         JsonNode instance = read("").at("/applications/0/instances/0");

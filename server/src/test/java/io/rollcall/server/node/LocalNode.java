@@ -1,30 +1,25 @@
-package io.rollcall.server.platform.http;
+package io.rollcall.server.node;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
-import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.OutboxItem;
-import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.node.Features;
-import io.rollcall.server.node.Node;
-import io.rollcall.server.node.RunningNode;
-import io.rollcall.server.node.TestEnvironment;
-import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.Environment.HttpTuning;
+import io.rollcall.server.platform.SystemEnvironment;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
@@ -48,106 +43,127 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A node with a real socket, whose clock and readiness the test controls. */
-public final class SteeredNode implements HttpTarget, AutoCloseable {
+/**
+ * A whole node in this process, on a real socket. It runs in {@link VirtualTime} with its persistent entries in memory,
+ * unless it was started {@link #inRealTime}. Settings have the form {@code key=value}.
+ */
+public class LocalNode implements HttpTarget, AutoCloseable {
     public static final Instant START = VirtualTime.START;
 
-    private static final NodeId SELF = new NodeId("steered", START.toEpochMilli());
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
+    private static final Map<String, String> DEFAULTS = Map.of("port", "0", "shutdown.grace", "0ms");
 
-    public final SteeredState state = new SteeredState();
+    /** In virtual time, the node also checks no entry over the network, and reaches its limits soon. */
+    private static final Map<String, String> VIRTUAL_DEFAULTS =
+            Map.of("name", "steered", "health.enabled", "false", "limits.instances", "1000", "cache-mib", "1");
+
+    public final Node node;
     public final Registry registry;
     public final Replica replica;
     public final PersistentEntries entries;
     public final HeapBudget budget;
-    /** The store of its persistent entries. */
-    public final MemoryStore store;
-
     public final WatchHub watches;
     public final DeliveryTracker drains;
-    public volatile ClusterReport cluster = ClusterReport.alone(SELF);
-    /** Answers for the other nodes whether their watchers have received a change. */
-    public volatile DeliveryTracker.Others others = (told, whenAll) -> whenAll.accept(Map.of());
-
-    /** Looks at its files only when the test calls {@link TlsFiles#refresh}. */
     public final TlsFiles tls;
+    public final SteeredState state = new SteeredState();
+    /** The clock and the store. A node in real time uses neither. */
+    public final VirtualTime time;
 
-    public final Node node;
+    public final MemoryStore store;
+    /** Replaces the node's own report of its cluster. */
+    public volatile @Nullable ClusterReport cluster;
 
-    private final VirtualTime time;
+    /** How a node differs from the usual one. */
+    public static final class Setup {
+        private final Map<String, String> settings;
+        private final List<Feature> features = new ArrayList<>(Features.ALL);
+        private VirtualTime time = new VirtualTime();
+        private @Nullable MemoryStore store;
+        private long heapBytes = Runtime.getRuntime().maxMemory();
+        private HttpTuning tuning = HttpTuning.DEFAULT;
+        private boolean inRealTime;
 
-    /** @param settings in addition to the defaults for tests, each of the form {@code key=value} */
-    public SteeredNode(String... settings) {
-        this(later -> List.of(), settings);
-    }
-
-    /** @param more creates additional resources */
-    public SteeredNode(Function<Executor, List<?>> more, String... settings) {
-        this(SELF, new VirtualTime(), null, RunningNode.settings(settings), true, more, HEAP);
-    }
-
-    /** Creates a node without the fast lane. */
-    public static SteeredNode withoutLane() {
-        return of(Map.of(), false);
-    }
-
-    public static SteeredNode of(Map<String, String> settings, boolean withLane) {
-        return new SteeredNode(SELF, new VirtualTime(), null, settings, withLane, later -> List.of(), HEAP);
-    }
-
-    /** Creates a node with the heap budget of another heap than that of this process. */
-    public static SteeredNode withHeap(long heapBytes, String... settings) {
-        return new SteeredNode(
-                SELF, new VirtualTime(), null, RunningNode.settings(settings), true, later -> List.of(), heapBytes);
-    }
-
-    /**
-     * Creates one of several nodes.
-     *
-     * @param time the clock that they share
-     * @param store the store of the persistent entries
-     */
-    public static SteeredNode sharing(NodeId self, VirtualTime time, MemoryStore store) {
-        return new SteeredNode(self, time, store, Map.of(), true, later -> List.of(), HEAP);
-    }
-
-    private SteeredNode(
-            NodeId self,
-            VirtualTime time,
-            @Nullable MemoryStore shared,
-            Map<String, String> settings,
-            boolean lane,
-            Function<Executor, List<?>> more,
-            long heapBytes) {
-        this.time = time;
-        Map<String, String> all = new TreeMap<>(
-                Map.of("port", "0", "shutdown.grace", "0ms", "limits.instances", "1000", "cache-mib", "1"));
-        all.putAll(settings);
-        all.putIfAbsent("name", self.name());
-        all.putIfAbsent("health.enabled", "false");
-        store = shared == null ? new MemoryStore("steered", time) : shared;
-        List<Feature> features = new ArrayList<>(Features.ALL);
-        if (shared != null) {
-            // The test replicates by hand.
-            features.removeIf(PeersFeature.class::isInstance);
+        private Setup(Map<String, String> settings) {
+            this.settings = settings;
         }
-        features.add(0, context -> new SteeredPeers());
+
+        /** Uses a clock that other nodes may share. */
+        public Setup on(VirtualTime shared) {
+            time = shared;
+            return this;
+        }
+
+        public Setup store(MemoryStore shared) {
+            store = shared;
+            return this;
+        }
+
+        /** Uses the heap budget of another heap than that of this process. */
+        public Setup heap(long bytes) {
+            heapBytes = bytes;
+            return this;
+        }
+
+        public Setup tuning(HttpTuning other) {
+            tuning = other;
+            return this;
+        }
+
+        public Setup feature(Feature more) {
+            features.add(more);
+            return this;
+        }
+
+        /** Lets the test replicate in place of the node. */
+        public Setup peers(Feature instead) {
+            features.replaceAll(feature -> feature instanceof PeersFeature ? instead : feature);
+            return this;
+        }
+
+        /** Uses real clocks, and the Raft store on disk. */
+        public Setup inRealTime() {
+            inRealTime = true;
+            return this;
+        }
+
+        public LocalNode start() {
+            return new LocalNode(this);
+        }
+    }
+
+    public LocalNode(String... settings) {
+        this(with(settings));
+    }
+
+    /** Starts a node with additional resources, which may complete their responses on the given threads. */
+    public LocalNode(Function<Executor, List<?>> more, String... settings) {
+        this(with(settings)
+                .feature(
+                        node -> Feature.Part.of(more.apply(node.http().workers().executor(WorkerPool.RESPONSES)))));
+    }
+
+    protected LocalNode(Setup setup) {
+        Map<String, String> settings = new TreeMap<>(DEFAULTS);
+        settings.putAll(setup.inRealTime ? Map.of() : VIRTUAL_DEFAULTS);
+        settings.putAll(setup.settings);
+        time = setup.time;
+        store = setup.store == null ? new MemoryStore("steered", time) : setup.store;
+        List<Feature> features = new ArrayList<>(setup.features);
         features.add(context -> state);
-        features.add(
-                context -> Feature.Part.of(more.apply(context.http().workers().executor(WorkerPool.RESPONSES))));
         features.add(context -> new Feature.Part() {
             @Override
             public ClusterReport addTo(ClusterReport report) {
-                return cluster;
+                return Objects.requireNonNullElse(cluster, report);
             }
         });
-        Environment.HttpTuning usual = Environment.HttpTuning.DEFAULT;
-        Environment.HttpTuning tuning = new Environment.HttpTuning(usual.firstByte(), usual.stalledClient(), lane);
-        node = new Node(Features.config(all), new TestEnvironment(time, heapBytes, tuning, store), features);
+        node = new Node(
+                Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings),
+                setup.inRealTime
+                        ? new SystemEnvironment()
+                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, store),
+                features);
         budget = node.budget();
         replica = node.core().replica();
         entries = node.core().entries();
@@ -162,21 +178,60 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
         }
     }
 
-    private final class SteeredPeers implements Feature.Part, Peers {
-        @Override
-        public Optional<Peers> peers() {
-            return Optional.of(this);
-        }
+    public static Setup with(String... settings) {
+        return with(settings(settings));
+    }
 
-        @Override
-        public ClusterView view() {
-            return cluster.view();
-        }
+    public static Setup with(Map<String, String> settings) {
+        return new Setup(settings);
+    }
 
-        @Override
-        public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
-            others.ask(query, whenAll);
+    public static LocalNode inRealTime(String... settings) {
+        return inRealTime(settings(settings));
+    }
+
+    public static LocalNode inRealTime(Map<String, String> settings) {
+        return with(settings).inRealTime().start();
+    }
+
+    public static LocalNode withoutLane() {
+        return of(Map.of(), false);
+    }
+
+    public static LocalNode of(Map<String, String> settings, boolean withLane) {
+        HttpTuning usual = HttpTuning.DEFAULT;
+        return with(settings)
+                .tuning(new HttpTuning(usual.firstByte(), usual.stalledClient(), withLane))
+                .start();
+    }
+
+    public static LocalNode withHeap(long heapBytes, String... settings) {
+        return with(settings).heap(heapBytes).start();
+    }
+
+    /** Returns settings by their keys. */
+    public static Map<String, String> settings(String... settings) {
+        Map<String, String> read = new TreeMap<>();
+        for (String setting : settings) {
+            String[] parts = setting.split("=", 2);
+            read.put(parts[0], parts[1]);
         }
+        return read;
+    }
+
+    /** The service URL to configure in Eureka clients. */
+    public String serviceUrl() {
+        return url() + "/eureka/";
+    }
+
+    public void register(RegisteredInstance... instances) {
+        for (RegisteredInstance instance : instances) {
+            registry.apply(new Change.Register(instance, null), Caller.NODE);
+        }
+    }
+
+    public @Nullable LiveInstance find(String app, String id) {
+        return registry.get(new InstanceKey(app, id));
     }
 
     public int port() {
@@ -251,7 +306,7 @@ public final class SteeredNode implements HttpTarget, AutoCloseable {
     }
 
     public InstanceKey register(Instance instance) {
-        registry.apply(new Change.Register(Instances.registered(instance), null), Caller.NODE);
+        register(Instances.registered(instance));
         return instance.key();
     }
 

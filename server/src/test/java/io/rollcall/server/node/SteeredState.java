@@ -1,5 +1,6 @@
-package io.rollcall.server.platform.http;
+package io.rollcall.server.node;
 
+import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.protocol.Feature;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ public final class SteeredState implements Feature.Part {
     public void synced(boolean isSynced) {
         NotReadyReason waiting = new NotReadyReason(
                 NotReadyReason.Cause.FIRST_SYNC,
-                SteeredNode.START,
+                LocalNode.START,
                 "the first sync has not ended",
                 "the setting peers",
                 Map.of("http://b:8761", "cannot connect"));

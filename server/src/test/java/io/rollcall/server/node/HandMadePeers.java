@@ -1,0 +1,43 @@
+package io.rollcall.server.node;
+
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.protocol.ClusterReport;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Takes the place of the replication, for tests that exchange the messages of peers themselves. */
+public class HandMadePeers implements Feature, Feature.Part, Peers {
+    private final DeliveryTracker.Others others;
+
+    public HandMadePeers(DeliveryTracker.Others others) {
+        this.others = others;
+    }
+
+    @Override
+    public Part open(NodeContext node) {
+        return this;
+    }
+
+    @Override
+    public Optional<Peers> peers() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public ClusterView view() {
+        return ClusterReport.alone(new NodeId("alone", 1)).view();
+    }
+
+    @Override
+    public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
+        others.ask(query, whenAll);
+    }
+}
