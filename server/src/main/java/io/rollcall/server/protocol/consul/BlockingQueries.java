@@ -47,13 +47,13 @@ final class BlockingQueries {
         this.nextCheckNanos = loop.nanos();
     }
 
-    /** Completes when the answer has another index, the time is over, or the node stops. The caller may cancel it. */
+    /** Completes when the answer has another index, the time is over, or the node stops. */
     CompletableFuture<Void> await(CatalogQuery query, long index, Duration time) {
         Waiter waiter = new Waiter(index, new CompletableFuture<>());
-        waiting.incrementAndGet();
         Loop.Timer timer = loop.after(time, () -> waiter.over.complete(null));
+        waiting.incrementAndGet();
         loop.execute(() -> add(query, waiter));
-        CompletableFuture<Void> unused = waiter.over.whenComplete((nothing, cancelled) -> {
+        CompletableFuture<Void> unused = waiter.over.thenRun(() -> {
             timer.cancel();
             waiting.decrementAndGet();
             loop.execute(() -> remove(query, waiter));

@@ -10,7 +10,10 @@ import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.Refusals;
+import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.routing.RestartGrace;
 import io.rollcall.server.registry.watch.WatchHub;
 import jakarta.ws.rs.GET;
@@ -86,6 +89,12 @@ public final class CatalogResource implements DirectResource {
         Duration time = asked.waitTime();
         Request request = asked.request();
         InetAddress address = ClientAddress.orLoopback(request.getRequest().getConnection());
+        Optional<Outcome.Refused> refused = node.registry()
+                .permissions()
+                .refusalToRead(HttpCallers.client(request.getRequest()), query.namespace());
+        if (refused.isPresent()) {
+            return Refusals.problem(refused.get()).reply();
+        }
         if (isWithheld(query)) {
             return restarted();
         }
@@ -105,7 +114,7 @@ public final class CatalogResource implements DirectResource {
         watches.pollers().polled(address, time);
         BooleanSupplier hasAccess = Admission.whileCurrent(request.getRequest());
         CompletableFuture<Void> over = blocking.await(query, index, time);
-        CompletableFuture<Void> unused = over.whenComplete((nothing, cancelled) -> watches.release(address));
+        CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));
         return new Reply.Held(over, () -> hasAccess.getAsBoolean() ? current(query) : accessEnded());
     }
 

@@ -3,15 +3,12 @@ package io.rollcall.server.platform.http.reply;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import org.glassfish.grizzly.CloseListener;
-import org.glassfish.grizzly.CloseType;
-import org.glassfish.grizzly.Closeable;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
 
 /** A suspended request that waits for its {@link Reply.Held}. */
-public final class HeldRequest implements CloseListener<Closeable, CloseType> {
+public final class HeldRequest {
 
     private final ReplySender sender;
     private final Request request;
@@ -28,10 +25,7 @@ public final class HeldRequest implements CloseListener<Closeable, CloseType> {
     }
 
     public void begin() {
-        // Grizzly calls the listener at once if the connection is closed already.
-        connection.addCloseListener(this);
         CompletableFuture<Void> unused = held.until().thenRun(() -> {
-            connection.removeCloseListener(this);
             try {
                 sender.workers().executor(WorkerPool.LONG_POLLS).execute(this::answer);
             } catch (RejectedExecutionException full) {
@@ -49,10 +43,5 @@ public final class HeldRequest implements CloseListener<Closeable, CloseType> {
         } catch (RuntimeException failure) {
             sender.fail(request, response, failure);
         }
-    }
-
-    @Override
-    public void onClosed(Closeable closed, CloseType type) {
-        held.until().cancel(false);
     }
 }

@@ -36,7 +36,7 @@ public sealed interface Reply {
      * The answer of a direct resource to a long poll, on a route that is not
      * immediate. The request waits without a thread. The resource must limit how many wait, as watchers.
      *
-     * @param until must complete at some point; it is cancelled if the client disconnects
+     * @param until must complete within a minute: Grizzly notices a disconnected client only when it writes
      * @param then creates the response, on a worker
      */
     record Held(CompletableFuture<?> until, Supplier<Reply> then) implements Reply {}

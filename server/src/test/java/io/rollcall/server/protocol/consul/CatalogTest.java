@@ -1,0 +1,197 @@
+package io.rollcall.server.protocol.consul;
+
+import static io.rollcall.server.registry.routing.Backends.at;
+import static io.rollcall.server.registry.routing.Backends.in;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.JsonText;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The documents of the catalog. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class CatalogTest {
+
+    private static final List<Instance> INSTANCES = List.of(
+            at("SHOP", "a", "10.0.0.1", 8001, "zone=East", "traefik.enable=true", "weight=2.5", "note=\"<b>\"")
+                    .withSecurePort(new Port(8443, true)),
+            at("SHOP", "b", "shop-b.example", 8002),
+            at("SHOP", "c", "10.0.0.3", 8003).withStatus(InstanceStatus.STARTING),
+            at("MY APP", "a", "10.0.0.4", 8004),
+            in("dev", at("SHOP", "a", "10.9.0.1", 9001)));
+
+    private final LocalNode node = start();
+
+    static LocalNode start(String... settings) {
+        Stream<String> defaults = Stream.of("consul.enabled=true", "proxies.restart-grace=0s");
+        return new LocalNode(Stream.concat(defaults, Stream.of(settings)).toArray(String[]::new));
+    }
+
+    @BeforeAll
+    void register() {
+        INSTANCES.forEach(node::register);
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+    }
+
+    private static JsonNode json(String text) {
+        return JsonText.read(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void the_names_are_in_lower_case_with_the_tags_of_their_instances() {
+        HttpAnswer answer = node.get("/v1/catalog/services").expect(200);
+
+        assertThat(answer.text())
+                .isEqualTo("{\"my app\":[],\"shop\":[\"secure\",\"traefik.enable=true\",\"zone-east\"]}");
+        assertThat(answer.mediaType()).isEqualTo("application/json");
+        assertThat(answer.header("X-Consul-KnownLeader")).isEqualTo("true");
+        assertThat(answer.header("X-Consul-LastContact")).isEqualTo("0");
+        assertThat(node.get("/v1/catalog/services?ns=DEV").text()).isEqualTo("{\"shop\":[]}");
+    }
+
+    @Test
+    void an_instance_is_a_node_with_a_service_and_a_check() {
+        String text = node.get("/v1/health/service/shop?tag=zone-east").text();
+
+        assertThat(json(text.replaceFirst("\"UP [0-9a-f]+\"", "\"UP\"")))
+                .isEqualTo(
+                        json(
+                                """
+                [{"Node": {"Node": "10.0.0.1", "Address": "10.0.0.1", "Datacenter": "dc1"},
+                  "Service": {"ID": "a", "Service": "shop", "Address": "10.0.0.1", "Port": 8001,
+                    "Tags": ["secure", "zone-east", "traefik.enable=true"],
+                    "Meta": {"zone": "East", "traefik.enable": "true", "weight": "2.5", "note": "\\"<b>\\""},
+                    "Weights": {"Passing": 3, "Warning": 1}},
+                  "Checks": [{"Node": "10.0.0.1", "CheckID": "service:a", "Name": "Status in Rollcall",
+                    "Status": "passing", "Output": "UP", "ServiceID": "a", "ServiceName": "shop"}]}]
+                """));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ShOp, 10.0.0.1:8001 shop-b.example:8002 10.0.0.3:8003",
+        "shop?passing=false&filter=&stale=&consistent&dc=dc1, 10.0.0.1:8001 shop-b.example:8002 10.0.0.3:8003",
+        "shop?passing, 10.0.0.1:8001 shop-b.example:8002",
+        "shop?passing=1&tag=, 10.0.0.1:8001 shop-b.example:8002",
+        "shop?tag=secure&tag=traefik.enable%3Dtrue, 10.0.0.1:8443",
+        "shop?tag=secure&tag=zone-west, ''",
+        "my%20app, 10.0.0.4:8004",
+        "shop?ns=dev, 10.9.0.1:9001",
+        "shop?ns=other, ''",
+        "nobody, ''"
+    })
+    void a_request_selects_its_instances(String request, String expected) {
+        HttpAnswer answer = node.get("/v1/health/service/" + request).expect(200);
+
+        List<String> found = answer.json()
+                .valueStream()
+                .map(entry -> entry.at("/Service/Address").asText() + ":" + entry.at("/Service/Port"))
+                .toList();
+        assertThat(String.join(" ", found)).isEqualTo(expected);
+        assertThat(Long.parseLong(answer.header("X-Consul-Index"))).isBetween(1L, 1L << 46);
+    }
+
+    @Test
+    void each_instance_has_one_check_that_passes_only_while_it_is_up() {
+        assertThat(node.get("/v1/health/state/any").json())
+                .extracting(check -> check.path("ServiceName").asText() + " "
+                        + check.path("Status").asText())
+                .containsExactly("my app passing", "shop passing", "shop passing", "shop critical");
+    }
+
+    @Test
+    void the_agent_names_the_data_center() {
+        assertThat(node.get("/v1/agent/self").json().at("/Config/Datacenter").asText())
+                .isEqualTo("dc1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "filter=Service.Port%3D%3D1",
+                "node-meta=a:b",
+                "dc=elsewhere",
+                "partition=x",
+                "peer=x",
+                "index=x",
+                "index=-1",
+                "wait=x",
+                "passing=maybe",
+                "ns=*"
+            })
+    void a_parameter_that_is_wrong_or_not_supported_is_refused_by_name(String parameter) {
+        node.get("/v1/health/service/shop?" + parameter).expectProblem(400, parameter.replaceFirst("=.*", ""));
+    }
+
+    @Test
+    void nothing_can_be_written() {
+        node.putJson("/v1/agent/service/register", "{}").expect(404);
+        node.putJson("/v1/catalog/services", "{}").expect(405);
+    }
+
+    @Test
+    void nodes_with_the_same_instances_agree_on_the_index() {
+        try (LocalNode other = start("name=other")) {
+            other.pass(Duration.ofSeconds(3));
+            other.cancel(other.register("GONE", "a"));
+            IntStream.range(0, INSTANCES.size()).forEach(i -> other.register(INSTANCES.get(INSTANCES.size() - 1 - i)));
+
+            for (String path : List.of("/v1/catalog/services", "/v1/health/service/shop", "/v1/health/state/any")) {
+                assertThat(other.get(path).header("X-Consul-Index"))
+                        .isEqualTo(node.get(path).header("X-Consul-Index"));
+            }
+        }
+    }
+
+    @Test
+    void an_answer_is_rendered_once_for_a_state_of_its_application() {
+        node.get("/v1/health/service/shop").expect(200);
+        String before = renderings();
+
+        node.register(in("elsewhere", at("OTHER", "a", "10.0.0.1", 80)));
+        node.get("/v1/health/service/SHOP?stale").expect(200);
+
+        assertThat(renderings()).isEqualTo(before).isNotEqualTo("registry_consul_renderings_total 0.0");
+    }
+
+    private String renderings() {
+        return node.get("/metrics")
+                .text()
+                .lines()
+                .filter(line -> line.startsWith("registry_consul_renderings_total"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void an_answer_that_is_too_large_for_the_cache_is_streamed() {
+        IntStream.range(0, 300).forEach(i -> node.register(in("large", Backends.numbered("MANY", i))));
+
+        HttpAnswer answer = node.get("/v1/health/service/many?ns=large").expect(200);
+
+        assertThat(answer.header("Content-Length")).isEmpty();
+        assertThat(answer.header("X-Consul-Index")).isNotEmpty();
+        assertThat(answer.json()).hasSize(300);
+    }
+}

@@ -1,0 +1,63 @@
+package io.rollcall.server.registry.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.platform.config.Config;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RestartGraceTest {
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    /** Starts a feature, and returns whether it withholds empty answers. */
+    private boolean withholds(String feature, String protocol, Map<String, String> settings) {
+        Map<String, String> all =
+                new HashMap<>(Map.of("data-dir", folder.resolve("data").toString()));
+        all.putAll(settings);
+        RestartGrace grace = new RestartGrace(Config.of(all), feature, protocol, () -> 0);
+        grace.start();
+        return !grace.isOver();
+    }
+
+    @Test
+    void the_marker_lies_beside_the_directory_of_the_node_and_tells_every_later_start() {
+        assertThat(withholds("dns", "dns", Map.of())).isFalse();
+        assertThat(withholds("dns", "dns", Map.of())).isTrue();
+        assertThat(withholds("dns", "dns", Map.of())).isTrue();
+
+        assertThat(folder.resolve("data").toFile().list()).containsExactly("rollcall+dns");
+    }
+
+    @Test
+    void another_node_feature_or_protocol_is_a_first_start() {
+        withholds("consul", "http", Map.of());
+
+        assertThat(withholds("consul", "http", Map.of("name", "other"))).isFalse();
+        assertThat(withholds("dns", "dns", Map.of())).isFalse();
+        assertThat(withholds("consul", "https", Map.of())).isFalse();
+        assertThat(withholds("consul", "https", Map.of())).isTrue();
+    }
+
+    @Test
+    void a_node_with_peers_or_without_a_grace_writes_nothing() {
+        withholds("dns", "dns", Map.of("peers", "http://127.0.0.1:1", "cluster-secret-file", "secret"));
+        withholds("dns", "dns", Map.of("eureka-peers", "http://127.0.0.1:1/eureka"));
+        withholds("dns", "dns", Map.of("proxies.restart-grace", "0s"));
+
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void a_node_starts_although_it_cannot_write_the_marker() throws IOException {
+        Files.writeString(folder.resolve("data"), "a file in place of the directory");
+
+        assertThat(withholds("dns", "dns", Map.of())).isFalse();
+    }
+}
