@@ -2,6 +2,7 @@ package io.rollcall.benchmarks;
 
 import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
+import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.load.LoadCommand;
 import io.rollcall.benchmarks.scale.ScaleCommand;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ public final class Main {
             usage: java -jar benchmarks.jar COMMAND
               compare [--quick]                  beside a Spring Cloud Eureka server
               consensus writes|failover|restart  persistent entries, beside etcd
+              dns                                DNS queries, beside dnsmasq
               scale                              cost by instances, watchers and nodes
               load builds|compare|ways|credentials|renew|register|full|delta
                                                  requests over HTTP
@@ -39,6 +41,7 @@ public final class Main {
         switch (command) {
             case "compare" -> CompareCommand.run(rest);
             case "consensus" -> ConsensusCommand.run(rest);
+            case "dns" -> DnsCommand.run(rest);
             case "jmh" -> org.openjdk.jmh.Main.main(rest);
             case "load" -> LoadCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);

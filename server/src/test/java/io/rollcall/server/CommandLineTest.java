@@ -168,12 +168,13 @@ class CommandLineTest {
     @Tag("system")
     void demo_is_filled_says_what_to_look_at_and_ends_with_0_when_told_to_stop() throws Exception {
         try (TestProcess process = start("demo", "--port", "0", "--log.level", "warn")) {
-            List<String> lines = awaitLines(process, 11);
+            List<String> lines = awaitLines(process, 12);
 
             assertThat(lines.get(0)).startsWith("This is a demo");
             assertThat(get(page(lines) + "page.json")).contains("\"demo\":true");
             assertThat(get(page(lines) + "health/ready")).isEqualTo("{\"status\":\"UP\"}");
             assertThat(lines).anyMatch(line -> line.contains(page(lines) + "api/v1/protection"));
+            assertThat(lines).anyMatch(line -> line.matches(".*dig .* -p [1-9]\\d* orders.service.rollcall SRV"));
             Eventually.until(() -> get(page(lines) + "api/v1/applications").contains("\"instances\":50"));
             assertThat(process.stop()).isZero();
         }

@@ -2,6 +2,8 @@ package io.rollcall.server.cli.demo;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.registry.Registry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -114,12 +116,20 @@ public final class Demo {
         stopped = true;
     }
 
-    public static List<String> hints(String address) {
+    /** The command that asks DNS for one of the samples. */
+    static String dig(Config config, int dnsPort) {
+        String bind = config.get(DnsFeature.BIND);
+        String host = bind.equals("0.0.0.0") || bind.equals("::") ? "127.0.0.1" : bind;
+        return "dig +short @" + host + " -p " + dnsPort + " orders.service." + config.get(DnsFeature.DOMAIN) + " SRV";
+    }
+
+    public static List<String> hints(String address, String dig) {
         return List.of(
                 "",
                 "The samples renew, fail, are taken out of service, leave and come back.",
                 "  See them move:                " + address,
                 "  As a Eureka client sees them: curl -H 'Accept: application/json' " + address + "eureka/apps",
+                "  As a proxy finds them:        " + dig,
                 "  Take one out of service:      curl -X PUT '" + address
                         + "eureka/apps/ORDERS/orders-1/status?value=OUT_OF_SERVICE'",
                 "  After " + FIRST_OUTAGE.toSeconds() + " s a zone is cut off. See the held instances: curl " + address

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.demo;
 
+import io.rollcall.server.platform.config.Config;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,6 +34,9 @@ public final class DemoCluster implements AutoCloseable {
     /** Preferred ports of the first nodes, because examples and clients use them. */
     public static final List<Integer> PORTS = List.of(8761, 8762, 8763);
 
+    /** The preferred port of DNS at the first node. */
+    static final int DNS_PORT = 8_600;
+
     private static final int SECRET_BYTES = 32;
     private static final long END_SECONDS = 15;
 
@@ -47,7 +51,7 @@ public final class DemoCluster implements AutoCloseable {
 
     private volatile boolean closing;
 
-    private record Node(String name, int port, Process process, CountDownLatch ended) {
+    private record Node(String name, int port, int dnsPort, Process process, CountDownLatch ended) {
         String page() {
             return "http://localhost:" + port + "/";
         }
@@ -73,9 +77,10 @@ public final class DemoCluster implements AutoCloseable {
         files.add(kept);
         say(Demo.HEADLINE);
         say("Starting " + count + " nodes, each in a process of its own ...");
-        // Each node needs one port for clients and one for Raft.
-        List<Integer> all = FreePorts.find(IntStream.range(0, 2 * count)
-                .mapToObj(number -> number < Math.min(count, PORTS.size()) ? PORTS.get(number) : 0)
+        // Each node needs one port for clients, one for Raft and one for DNS.
+        List<Integer> all = FreePorts.find(IntStream.range(0, 3 * count)
+                .mapToObj(number ->
+                        number < Math.min(count, PORTS.size()) ? PORTS.get(number) : number == 2 * count ? DNS_PORT : 0)
                 .toList());
         List<Integer> ports = all.subList(0, count);
         String members = IntStream.range(0, count)
@@ -89,10 +94,12 @@ public final class DemoCluster implements AutoCloseable {
             command.addAll(List.of("--name", name, "--bind", "127.0.0.1", "--port", "" + ports.get(number)));
             command.addAll(List.of("--peers", peers, "--cluster-secret-file", shared.toString()));
             command.addAll(List.of("--raft.members", members, "--data-dir", kept.toString()));
+            int dnsPort = all.get(2 * count + number);
+            command.addAll(List.of("--dns.port", "" + dnsPort));
             command.addAll(arguments);
             Process process =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
-            Node node = new Node(name, ports.get(number), process, new CountDownLatch(1));
+            Node node = new Node(name, ports.get(number), dnsPort, process, new CountDownLatch(1));
             nodes.add(node);
             threads.newThread(() -> follow(node)).start();
         }
@@ -124,7 +131,7 @@ public final class DemoCluster implements AutoCloseable {
     }
 
     /** Waits until the nodes are ready, prints their addresses, and waits until the last one has ended. */
-    public void awaitEnd() throws InterruptedException {
+    public void awaitEnd(Config config) throws InterruptedException {
         ReadinessProbe readiness = new ReadinessProbe();
         List<Node> late = new ArrayList<>();
         for (Node node : nodes) {
@@ -143,6 +150,7 @@ public final class DemoCluster implements AutoCloseable {
         say("");
         say("Each of the 50 instances is registered at one node and shown by all.");
         say("  What the nodes know of each other: curl " + first.page() + "api/v1/cluster");
+        say("  Find a service as a proxy does:    " + Demo.dig(config, first.dnsPort));
         say("  Let one stand still, and go on:    kill -STOP " + first.process.pid() + "; kill -CONT "
                 + first.process.pid());
         say("  Let an entry stay without renewals: curl -X PUT -H 'Content-Type: application/json' -d '"

@@ -11,6 +11,8 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.protocol.dns.DnsFeature;
+import io.rollcall.server.protocol.dns.DnsServer;
 import io.rollcall.server.protocol.v1.page.PageResource;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,7 +37,14 @@ public final class DemoCommand extends SettingsCommand {
 
     /** Settings that a demo cluster chooses for each of its nodes. */
     private static final List<Key<?>> SET_BY_CLUSTER = List.of(
-            Keys.NAME, Keys.BIND, Keys.PORT, Keys.PEERS, Keys.CLUSTER_SECRET_FILE, Keys.RAFT_MEMBERS, Keys.DATA_DIR);
+            Keys.NAME,
+            Keys.BIND,
+            Keys.PORT,
+            Keys.PEERS,
+            Keys.CLUSTER_SECRET_FILE,
+            Keys.RAFT_MEMBERS,
+            Keys.DATA_DIR,
+            DnsFeature.PORT);
 
     private int nodes = 1;
 
@@ -59,7 +68,27 @@ public final class DemoCommand extends SettingsCommand {
     public int run(Console console) {
         GivenSettings settings = settings(console);
 
-        return nodes == 1 ? runNode(onFreePort(settings), console.out()) : runCluster(settings, console.out());
+        return nodes == 1 ? runNode(onFreePort(withDns(settings)), console.out()) : runCluster(settings, console.out());
+    }
+
+    /** Turns DNS on. A demo keeps nothing, so it leaves no marker for a restart either. */
+    private static GivenSettings withDns(GivenSettings given) {
+        Config config = given.config();
+        GivenSettings settings = config.setting(Keys.RESTART_GRACE).source().equals("default")
+                ? given.with(Keys.RESTART_GRACE, "0s")
+                : given;
+        if (config.get(DnsFeature.PORT).isPresent()) {
+            return settings;
+        }
+        try {
+            // A demo on any free port may be one of several that start at the same time.
+            int wish = DemoCluster.DNS_PORT;
+            boolean takesWish =
+                    config.get(Keys.PORT) != 0 && FreePorts.find(List.of(wish)).contains(wish);
+            return settings.with(DnsFeature.PORT, String.valueOf(takesWish ? wish : 0));
+        } catch (IOException none) {
+            throw new UncheckedIOException("no port is free for the demo: " + none.getMessage(), none);
+        }
     }
 
     /** Uses the configured port. Without one, it uses the first free port of 8761 to 8763, or any free port. */
@@ -91,7 +120,7 @@ public final class DemoCommand extends SettingsCommand {
         }
         out.println(Demo.HEADLINE);
         NodeProcess.greet(config, node.port(), out);
-        Demo.hints(url).forEach(out::println);
+        Demo.hints(url, Demo.dig(config, node.part(DnsServer.class).port())).forEach(out::println);
         out.flush();
         demo.start();
         return NodeProcess.awaitExit();
@@ -132,7 +161,7 @@ public final class DemoCommand extends SettingsCommand {
         try {
             cluster.start(new SecureRandom());
             NodeProcess.closeAtExit(cluster::close);
-            cluster.awaitEnd();
+            cluster.awaitEnd(settings.config());
         } catch (IOException failed) {
             cluster.close();
             throw new UncheckedIOException("the nodes of the demo cannot be started: " + failed.getMessage(), failed);

@@ -2,13 +2,16 @@ package io.rollcall.server.cli.demo;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds ports of the loopback address on which nothing listens. */
+/** Finds ports of the loopback address on which nothing listens, by TCP or UDP. */
 public final class FreePorts {
+    private static final int ATTEMPTS = 20;
+
     private FreePorts() {}
 
     /** Finds a port for each wish: that port, or any if it is taken or 0. Another process may take one afterwards. */
@@ -27,10 +30,25 @@ public final class FreePorts {
     }
 
     private static ServerSocket listen(int wish) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return listenExactly(attempt == 1 ? wish : 0);
+            } catch (BindException taken) {
+                if (attempt == ATTEMPTS) {
+                    throw taken;
+                }
+            }
+        }
+    }
+
+    private static ServerSocket listenExactly(int port) throws IOException {
+        ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
         try {
-            return new ServerSocket(wish, 1, InetAddress.getLoopbackAddress());
+            new DatagramSocket(socket.getLocalPort(), InetAddress.getLoopbackAddress()).close();
+            return socket;
         } catch (BindException taken) {
-            return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+            socket.close();
+            throw taken;
         }
     }
 }
