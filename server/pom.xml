@@ -13,6 +13,8 @@
   <properties>
     <!-- Compiled only where Selenium is a dependency: in the profiles `system` and `checks`. -->
     <browser.tests.excluded>**/page/**/*Browser*.java</browser.tests.excluded>
+    <!-- A folder for archives of classes, with which the servers of tests start sooner. -->
+    <class.archives/>
   </properties>
 
   <dependencies>
@@ -176,6 +178,7 @@
             <!-- Boot's own set-up of Logback would replace ours and wants another version. -->
             <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
             <rollcall.jar>${project.build.directory}/rollcall.jar</rollcall.jar>
+            <class.archives>${class.archives}</class.archives>
             <spring.eureka.classpath>${project.basedir}/reference/target/spring-eureka.classpath</spring.eureka.classpath>
           </systemPropertyVariables>
           <environmentVariables>
@@ -407,6 +410,9 @@
       <id>system</id>
       <properties>
         <browser.tests.excluded>none</browser.tests.excluded>
+        <!-- These tests wait for about a third of their time. -->
+        <test.forks>3</test.forks>
+        <class.archives>${project.build.directory}/class-archives</class.archives>
       </properties>
       <dependencies>
         <dependency>

@@ -113,10 +113,8 @@ public interface HttpTarget {
 
     /** Keeps the connections to all targets without a client of their own. */
     final class Client {
-        private static final HttpClient HTTP = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(Duration.ofSeconds(2))
-                .build();
+        private static final HttpClient HTTP =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
         private Client() {}
 

@@ -5,53 +5,69 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.ArrayList;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Finds free ports on loopback. They are below the range that the system uses for outgoing connections: one of these
- * could otherwise take the port of a killed process before it restarts.
+ * could otherwise take the port of a killed process before it restarts. A lock on one byte of a shared file reserves
+ * each port until this JVM ends, so that no other test gets it while it is not bound.
  */
 public final class Ports {
     private static final int FIRST = 15_000;
     private static final int END = 32_000;
 
+    private static final FileChannel RESERVATIONS = openReservations();
+
     private Ports() {}
 
     public static int free() {
-        return free(1).get(0);
+        return freeAt("127.0.0.1");
     }
 
-    /** Returns distinct ports that are free at the time of the call. */
+    /** Returns distinct free ports. */
     public static List<Integer> free(int count) {
-        return free("127.0.0.1", count);
+        return Stream.generate(Ports::free).limit(count).toList();
     }
 
     /** Returns a port that is free at the given loopback address. */
     public static int freeAt(String address) {
-        return free(address, 1).get(0);
+        SplittableRandom random = new SplittableRandom();
+        for (int tries = 0; tries < END; tries++) {
+            int port = random.nextInt(FIRST, END);
+            if (reserve(address, port)) {
+                return port;
+            }
+        }
+        throw new IllegalStateException("no free port at " + address);
     }
 
-    private static List<Integer> free(String address, int count) {
-        List<ServerSocket> bound = new ArrayList<>();
+    private static boolean reserve(String address, int port) {
         try {
-            // Starts at a random port, so that two programs rarely find the same ones.
-            int port = new SplittableRandom().nextInt(FIRST, END);
-            while (bound.size() < count) {
-                port = port + 1 < END ? port + 1 : FIRST;
-                try {
-                    bound.add(new ServerSocket(port, 1, InetAddress.getByName(address)));
-                } catch (BindException taken) {
-                    // Tries the next port.
-                }
+            FileLock lock = RESERVATIONS.tryLock(port, 1, false);
+            if (lock == null) {
+                return false;
             }
-            // All ports stay bound until the last one is found, so they are distinct.
-            List<Integer> ports = bound.stream().map(ServerSocket::getLocalPort).toList();
-            for (ServerSocket socket : bound) {
-                socket.close();
-            }
-            return ports;
+
+            new ServerSocket(port, 1, InetAddress.getByName(address)).close();
+            return true;
+        } catch (OverlappingFileLockException | BindException taken) {
+            return false;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static FileChannel openReservations() {
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), "rollcall-ports-" + System.getProperty("user.name"));
+        try {
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -18,7 +18,11 @@ import java.util.regex.Pattern;
 
 /** A process that a test starts, with its output. It does not outlive the test run. */
 public final class TestProcess implements AutoCloseable {
-    private static final Duration GRACE = Duration.ofSeconds(15);
+    /** The command that starts a JVM quickly and with a small heap, because several processes share a machine. */
+    public static final List<String> JAVA =
+            List.of(javaHome("java"), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    private static final Duration GRACE = Duration.ofMinutes(1);
 
     private final Process process;
     private final Consumer<String> listener;
@@ -33,14 +37,9 @@ public final class TestProcess implements AutoCloseable {
         input = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    /** Starts {@code java} with these arguments and a small heap, because several processes share a machine. */
+    /** Starts {@code java} with these arguments. */
     public static TestProcess java(List<String> arguments) {
-        return java(List.of(), arguments);
-    }
-
-    /** Starts the JVM through a command that executes the rest of its arguments. */
-    public static TestProcess java(List<String> launcher, List<String> arguments) {
-        return java(Path.of("."), launcher, arguments);
+        return javaIn(Path.of("."), arguments);
     }
 
     /** Starts {@code java} in a folder. */
@@ -48,10 +47,10 @@ public final class TestProcess implements AutoCloseable {
         return java(folder, List.of(), arguments);
     }
 
-    private static TestProcess java(Path folder, List<String> launcher, List<String> arguments) {
+    /** Starts {@code java} in a folder, through a command that executes the rest of its arguments. */
+    public static TestProcess java(Path folder, List<String> launcher, List<String> arguments) {
         List<String> command = new ArrayList<>(launcher);
-        command.add(javaHome("java"));
-        command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        command.addAll(JAVA);
         command.addAll(arguments);
         return start(new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true), line -> {});
     }

@@ -22,12 +22,6 @@ final class InstalledSample implements AutoCloseable {
     private final Path clone;
     private final Path repository;
 
-    /** What makes an application a client of the registry. */
-    enum Dependency {
-        STARTER,
-        NETFLIX
-    }
-
     InstalledSample(Path folder) throws IOException {
         this.folder = folder;
         clone = folder.resolve("rollcall");
@@ -68,8 +62,8 @@ final class InstalledSample implements AutoCloseable {
     }
 
     /** Builds the applications in a folder of their own, which it returns. */
-    Path built(String boot, Dependency dependency) throws IOException {
-        Path sample = folder.resolve("sample-" + boot + "-" + dependency);
+    Path built(String boot) throws IOException {
+        Path sample = folder.resolve("sample-" + boot);
         if (Files.exists(sample)) {
             return sample;
         }
@@ -79,21 +73,10 @@ final class InstalledSample implements AutoCloseable {
                 Files.copy(file, sample.resolve(source.relativize(file)));
             }
         }
-        String goals = "package";
-        if (dependency == Dependency.NETFLIX) {
-            // The test of the sample would wait for polls.
-            goals += " -Dmaven.test.skip";
-            Path pom = sample.resolve("pom.xml");
-            String starter = Files.readString(pom);
-            String netflix = starter.replaceFirst(
-                    "io.rollcall</groupId>(\\s*)<artifactId>rollcall-spring-boot-starter",
-                    "org.springframework.cloud</groupId>$1<artifactId>spring-cloud-starter-netflix-eureka-client");
-            Files.writeString(pom, netflix);
-        }
         String cloud = boot.startsWith("3.") ? "2025.0.0" : "2026.0.1";
         maven(
                 sample,
-                goals + " -Drollcall.version=0.1.0 -Dspring.boot.version=" + boot + " -Dspring.cloud.version=" + cloud);
+                "package -Drollcall.version=0.1.0 -Dspring.boot.version=" + boot + " -Dspring.cloud.version=" + cloud);
         return sample;
     }
 

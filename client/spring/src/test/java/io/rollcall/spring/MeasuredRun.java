@@ -2,7 +2,6 @@ package io.rollcall.spring;
 
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
@@ -32,8 +31,7 @@ final class MeasuredRun implements AutoCloseable {
     private static final Pattern FIRST_CALL = Pattern.compile("^(\\S+) .*Initializing Servlet");
 
     private final SampleProcesses processes;
-    private final Duration oldestList;
-    private final boolean withCounter;
+
     /** Those of the shop, of two orders and of the counter. */
     private final List<Integer> ports = Ports.free(4);
     /** When the registry first showed the orders at a port as UP. */
@@ -58,11 +56,8 @@ final class MeasuredRun implements AutoCloseable {
         }
     }
 
-    /** @param oldestList how long callers may use a list after the registry has changed; zero does not wait for it */
-    MeasuredRun(SampleProcesses processes, Duration oldestList, boolean withCounter) {
-        this.withCounter = withCounter;
+    MeasuredRun(SampleProcesses processes) {
         this.processes = processes;
-        this.oldestList = oldestList;
     }
 
     List<Outcome> outcomes() {
@@ -72,11 +67,8 @@ final class MeasuredRun implements AutoCloseable {
         TestProcess first = opened(processes.application("orders", ports.get(1)));
         String expected = "1 tea for 3 EUR, from port " + ports.get(1);
         List<String> paths = List.of("/basket", "/orders/tea");
-        List<HttpTarget> callers = new ArrayList<>(List.of(HttpTarget.at(ports.get(0))));
-        if (withCounter) {
-            opened(processes.application("counter", ports.get(3)));
-            callers.add(HttpTarget.at(ports.get(3)));
-        }
+        opened(processes.application("counter", ports.get(3)));
+        List<HttpTarget> callers = List.of(HttpTarget.at(ports.get(0)), HttpTarget.at(ports.get(3)));
         List<String> urls = new ArrayList<>();
         for (HttpTarget caller : callers) {
             for (String path : paths) {
@@ -87,9 +79,9 @@ final class MeasuredRun implements AutoCloseable {
 
         SteadyCalls calls = opened(new SteadyCalls(urls));
         TestProcess joined = join("joins", ports.get(2), calls);
-        leave("is stopped cleanly", ports.get(1), calls, () -> stop(first));
+        leave("is stopped cleanly", calls, () -> stop(first));
         join("is restarted", ports.get(1), calls);
-        leave("is killed", ports.get(2), calls, joined::kill);
+        leave("is killed", calls, joined::kill);
 
         stop(shopProcess);
         await("the end of the shop's entry", () -> registry.application("SHOP").isEmpty());
@@ -137,13 +129,9 @@ final class MeasuredRun implements AutoCloseable {
         return orders;
     }
 
-    private void leave(String event, int port, SteadyCalls calls, Runnable how) {
+    private void leave(String event, SteadyCalls calls, Runnable how) {
         long start = System.nanoTime();
         how.run();
-        if (!oldestList.isZero()) {
-            await("the end of the entry with port " + port, () -> !upSince.containsKey(port));
-            Eventually.pass(oldestList);
-        }
         // Enough for every caller to meet the instance that is gone.
         long gone = System.nanoTime();
         await("more calls", () -> calls.since(gone).size() > 200);

@@ -2,16 +2,15 @@ package io.rollcall.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.spring.InstalledSample.Dependency;
+import io.rollcall.testkit.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +27,7 @@ class SampleIT {
     @TempDir
     private static Path folder = Path.of(".");
 
+    @AutoClose
     private static InstalledSample sample;
 
     /** @param java the feature version of the JDK that runs the node and the applications */
@@ -58,12 +58,10 @@ class SampleIT {
 
     @BeforeAll
     static void install() throws IOException {
+        if (System.getProperty("cell") == null) {
+            Needs.longRun();
+        }
         sample = new InstalledSample(folder);
-    }
-
-    @AfterAll
-    static void remove() throws IOException {
-        sample.close();
     }
 
     /** Returns the home of a JDK, from a variable such as JAVA25_HOME, or from where Linux distributions install it. */
@@ -87,7 +85,7 @@ class SampleIT {
     void no_call_fails_while_instances_come_and_go(Cell cell) throws Exception {
         Path jdk = jdk(cell.java)
                 .orElseThrow(() -> new TestAbortedException("JAVA" + cell.java + "_HOME names no JDK " + cell.java));
-        Path applications = sample.built(cell.boot, Dependency.STARTER);
+        Path applications = sample.built(cell.boot);
         try (SampleProcesses processes = cell.node.equals("plain")
                         ? SampleProcesses.plain(jdk, applications, sample.server())
                         : SampleProcesses.secured(
@@ -95,7 +93,7 @@ class SampleIT {
                                 applications,
                                 sample.server(),
                                 Files.createTempDirectory(folder, "node").resolve("secured"));
-                MeasuredRun run = new MeasuredRun(processes, Duration.ZERO, /* withCounter= */ true)) {
+                MeasuredRun run = new MeasuredRun(processes)) {
             assertThat(run.outcomes()).allSatisfy(outcome -> {
                 System.out.println(cell + ": an instance " + outcome);
                 assertThat(outcome.failures()).isEmpty();

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -30,12 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts the three nodes of the Compose file with Podman, with the user, limits and volumes of that file. They share the
- * network of this machine, so each has another port.
+ * network of this machine, so each has another port. Build the image as docs/install.md says, with {@code podman
+ * --storage-driver vfs}. Without a registry, root creates its base with {@code mmdebstrap --variant=minbase bookworm
+ * base.tar} and {@code podman --storage-driver vfs import base.tar docker.io/library/debian:bookworm-slim}.
  */
 @Tag("system")
 class ContainersIT {
     private static final Duration START = Duration.ofMinutes(3);
-    private static final Pattern SECRET = Pattern.compile("clients:[\\w-]{43}");
     private static final int USER = 10_001;
 
     @TempDir
@@ -84,23 +85,24 @@ class ContainersIT {
 
     /** Runs {@code rollcall init} for nodes on this machine, and returns the credentials of clients. */
     private String init(List<String> names, List<Integer> ports) throws IOException {
-        List<String> init = new ArrayList<>(
-                List.of("init", "--folder", folder.resolve("secured").toString()));
-        for (int i = 0; i < names.size(); i++) {
-            init.add(names.get(i) + "=127.0.0.1:" + ports.get(i));
-        }
-        Matcher secret = SECRET.matcher(RollcallProcess.run(init.toArray(String[]::new)));
-        assertThat(secret.find()).isTrue();
-        try (Stream<Path> files = Files.walk(folder)) {
+        SecuredSetup setup = SecuredSetup.create(
+                folder,
+                names.stream()
+                        .map(name -> name + "=127.0.0.1:" + ports.get(names.indexOf(name)))
+                        .toList());
+        try (Stream<Path> files = Files.walk(setup.folder())) {
             for (Path file : files.toList()) {
                 Files.setAttribute(file, "unix:uid", USER);
             }
         }
-        return secret.group();
+        return setup.clients();
     }
 
     @Test
     void the_nodes_of_the_compose_file_form_a_secured_cluster_and_stop_cleanly() throws Exception {
+        Needs.that(
+                Boolean.getBoolean("containers"),
+                "they need podman, runc and the image. Build it as ContainersIT says, and add -Dcontainers");
         JsonNode compose = new YAMLMapper()
                 .readTree(Path.of("deploy", "container", "compose.yaml").toFile());
         List<String> names = new ArrayList<>();

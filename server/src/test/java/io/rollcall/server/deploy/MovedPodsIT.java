@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.tls.TrustedFile;
-import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
@@ -13,16 +14,12 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class MovedPodsIT {
-    private static final Pattern SECRET = Pattern.compile("(?<![\\w-])[\\w-]{43}(?![\\w-])");
 
     @TempDir
     Path folder = Path.of(".");
@@ -49,22 +45,20 @@ class MovedPodsIT {
 
     @BeforeEach
     void create() throws Exception {
-        Path secured = folder.resolve("secured");
-        List<String> init = new ArrayList<>(List.of("init", "--folder", secured.toString()));
         Map<String, List<String>> planned = Manifests.plannedNodes();
-        planned.forEach((name, hosts) -> init.add(name + "=" + String.join(",", hosts) + ":" + port));
-        List<String> secrets = SECRET.matcher(RollcallProcess.run(init.toArray(String[]::new)))
-                .results()
-                .map(MatchResult::group)
-                .toList();
-        RollcallProcess.install(secured, "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+        SecuredSetup setup = SecuredSetup.create(
+                folder,
+                planned.keySet().stream()
+                        .map(name -> name + "=" + String.join(",", planned.get(name)) + ":" + port)
+                        .toList());
+        Shell shell = new Shell(setup.folder(), "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+        shell.environment.put("ROLLCALL_DATA_DIR", folder.resolve("data").toString());
         HttpClient client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(
-                        TrustedFile.open(secured.resolve("clients/trusted.pem")).context(certificate -> true))
+                .sslContext(TrustedFile.open(setup.trusted()).context(certificate -> true))
                 .build();
         for (String name : planned.keySet()) {
-            pods.add(new Pod(name, secured, port, client, "ops:" + secrets.get(0)));
+            pods.add(new Pod(name, shell, port, client, setup.operator()));
             dns.put(name, planned.get(name).get(0));
         }
     }
@@ -124,10 +118,7 @@ class MovedPodsIT {
         start(pods);
         write(pods.get(0), 1);
 
-        Pod moved = Awaitility.await("a leader")
-                .atMost(Duration.ofMinutes(1))
-                .until(this::leader, Optional::isPresent)
-                .orElseThrow();
+        Pod moved = Eventually.present("a leader", this::leader);
         Pod other = pods.get((pods.indexOf(moved) + 1) % pods.size());
         assertThat(moved.stop()).as(moved.output()).isZero();
         write(other, 2);

@@ -1,5 +1,6 @@
 package io.rollcall.server.deploy;
 
+import io.rollcall.testkit.Needs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,17 +8,18 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Finds the release archive, which has to be built before. */
+/** Finds the release archive, which has to be built before. Skips the test without one. */
 public final class ReleaseArchive {
     private ReleaseArchive() {}
 
     /** Returns the newest archive. */
     public static Path newest() {
         try (Stream<Path> built = Files.list(Path.of("target"))) {
-            return built.filter(file -> file.getFileName().toString().matches("rollcall-[\\d.]+\\.tar\\.gz"))
-                    .max(Comparator.comparing(file -> file.toFile().lastModified()))
-                    .orElseThrow(() -> new IllegalStateException("no archive; docs/install.md says how to build it"))
-                    .toAbsolutePath();
+            return Needs.file(
+                    built.filter(file -> file.getFileName().toString().matches("rollcall-[\\d.]+\\.tar\\.gz"))
+                            .max(Comparator.comparing(file -> file.toFile().lastModified()))
+                            .orElse(Path.of("target", "rollcall-VERSION.tar.gz")),
+                    "mvn -Prelease -Dmaven.test.skip");
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

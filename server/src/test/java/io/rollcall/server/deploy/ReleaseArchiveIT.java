@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.guides.Guide;
 import io.rollcall.server.guides.SecurityGuideIT;
+import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.JsonText;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -86,7 +88,7 @@ class ReleaseArchiveIT {
     private static void use(SecuredNode node, SecuredNode stranger) {
         FleetInstance instance = FleetInstance.of("fleet-1", Duration.ofSeconds(90));
         assertThat(instance.register(node)).isEqualTo(204);
-        Awaitility.await().until(() -> instance.renew(node) == 200);
+        Eventually.until(() -> instance.renew(node) == 200);
         assertThat(node.get("/eureka/apps/NONE").status()).isEqualTo(404);
         assertThat(stranger.get("/eureka/apps").status()).isEqualTo(401);
     }
@@ -109,6 +111,7 @@ class ReleaseArchiveIT {
 
     @Test
     void an_alert_after_the_death_of_a_node_leads_to_the_cause() throws IOException {
+        Needs.program("prometheus", "apt-get install prometheus");
         Path release = unpack();
         String version = release.getFileName().toString().replace("rollcall-", "");
         assertThat(run(release, "rollcall --version")).startsWith("rollcall " + version + ",");
@@ -117,7 +120,7 @@ class ReleaseArchiveIT {
                         .asText())
                 .isEqualTo(version);
 
-        String ops = SecurityGuideIT.secrets(run(release, block(SecurityGuideIT.GUIDE, "init-cluster")))
+        String ops = SecuredSetup.secrets(run(release, block(SecurityGuideIT.GUIDE, "init-cluster")))
                 .get(0);
         Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
         run(release, block(METRICS, "prometheus-secret"));

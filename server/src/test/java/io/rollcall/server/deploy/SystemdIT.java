@@ -1,8 +1,8 @@
 package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Installs a node with the commands of docs/install.md in a Debian system that systemd runs, in namespaces of its own. The
- * system property {@code systemd.tree} names the folder with the system, which does not change.
+ * system property {@code systemd.tree} names the folder with the system, which does not change. Root creates it
+ * with {@code mmdebstrap --include=systemd-sysv,dbus,openjdk-17-jre-headless,curl,iproute2,procps bookworm FOLDER}. The
+ * test also needs the package {@code systemd-container}, and the release archive.
  */
 @Tag("system")
 class SystemdIT {
@@ -64,7 +66,9 @@ class SystemdIT {
     @Test
     void the_commands_of_the_guide_install_a_service_that_restarts_and_stops_cleanly() throws IOException {
         String tree = System.getProperty("systemd.tree", "");
-        assumeFalse(tree.isEmpty(), "no -Dsystemd.tree");
+        Needs.that(
+                !tree.isEmpty(),
+                "they need a Debian system with systemd. Build it as SystemdIT says, and add -Dsystemd.tree");
         TestProcess system = boot(tree);
         try {
             Awaitility.await().atMost(PATIENCE).ignoreExceptions().until(() -> run(

@@ -2,7 +2,7 @@ package io.rollcall.server.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
@@ -11,13 +11,11 @@ import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class FourthNodeIT {
     private static final Guide GUIDE = new Guide(Path.of("..", "docs", "cluster.md"));
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
     private static final List<String> FIRST = List.of("a", "b", "c");
 
-    @TempDir
-    Path folder = Path.of(".");
+    private final Path folder;
+
+    @AutoClose
+    private final Shell shell;
 
     private final int port = Ports.free();
     /** The port makes the addresses differ from those of tests that run at the same time. */
@@ -40,14 +40,16 @@ class FourthNodeIT {
     /** The lines with which the operator's shell begins. */
     private String variables = "";
 
-    @AfterEach
-    void stop() {
-        running.values().forEach(TestProcess::kill);
+    FourthNodeIT(@TempDir Path folder) {
+        this.folder = folder;
+        shell = new Shell(folder, "-Drollcall.launcher=rollcall");
+        // Several nodes on a busy machine miss heartbeats.
+        shell.environment.put("ROLLCALL_RAFT_ELECTION_TIMEOUT", "2s");
     }
 
     /** Replaces the hosts and ports of the page. */
     private String placed(String text) {
-        int raftPort = port + 1_000 <= 65_535 ? port + 1_000 : port - 1_000;
+        int raftPort = port + 1_000;
         return text.replaceAll("(=10\\.0\\.0\\.\\d)", "$1:8761")
                 .replaceAll(":([89])761", ":<$1>")
                 .replace("<8>", "" + port)
@@ -59,24 +61,8 @@ class FourthNodeIT {
         return placed(String.join("\n", GUIDE.block(name).lines()));
     }
 
-    private TestProcess shell(String script) {
-        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", variables + "\n" + script).directory(folder.toFile());
-        shell.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
-        shell.environment().put("ROLLCALL_START_WARM_UP", "0s");
-        // Several nodes on a busy machine miss heartbeats.
-        shell.environment().put("ROLLCALL_RAFT_ELECTION_TIMEOUT", "2s");
-        return TestProcess.start(shell.redirectErrorStream(true), line -> {});
-    }
-
     private String run(String script) {
-        TestProcess run = shell(script);
-        int status = run.awaitEnd(PATIENCE);
-        assertThat(status).as("%s%n%s%n%s", script, run.output(), outputs()).isZero();
-        return run.output();
-    }
-
-    private String outputs() {
-        return running.values().stream().map(TestProcess::output).collect(Collectors.joining("\n"));
+        return shell.run(variables + "\n" + script);
     }
 
     private static String lines(String printed, String pattern) {
@@ -85,7 +71,7 @@ class FourthNodeIT {
 
     private void start(String name) {
         String command = block("start").replace("secured/d", "secured/" + name);
-        running.put(name, shell(command.replace("&& rollcall", "&& exec rollcall")));
+        running.put(name, shell.start(variables + "\n" + command.replace("&& rollcall", "&& exec rollcall")));
     }
 
     private SecuredNode node(String name) throws IOException {
@@ -97,9 +83,7 @@ class FourthNodeIT {
 
     private void awaitReady(String name) throws IOException {
         SecuredNode node = node(name);
-        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(node.isReady())
-                .as(this::outputs)
-                .isTrue());
+        Eventually.asserted(() -> assertThat(node.isReady()).as(shell::outputs).isTrue());
     }
 
     private void replaceSettings(String name, String lines) throws IOException {
@@ -109,7 +93,6 @@ class FourthNodeIT {
 
     @Test
     void the_fourth_node_gets_all_instances_and_entries_and_takes_writes() throws IOException {
-        RollcallProcess.install(folder, "-Drollcall.launcher=rollcall");
         String first = run(placed("rollcall init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7"));
         run(lines(first, " +\\(umask .*"));
         variables = lines(first, " +export .*");
@@ -137,7 +120,7 @@ class FourthNodeIT {
         assertThat(fourth.read("/api/v1/raft").path("members")).hasSize(4);
         assertThat(fourth.status("GET", "/api/v1/instances/DB/before?consistent=true", ""))
                 .isEqualTo(200);
-        run("rollcall register db --id after --host 10.0.0.1 --port 5432 --persistent --at " + fourth.url());
+        run("rollcall register db --id after --host 10.0.0.1 --port 5432 --persistent --at " + fourth.origin());
         SecuredNode old = node("a");
         assertThat(old.status("GET", "/api/v1/instances/DB/after?consistent=true", ""))
                 .isEqualTo(200);
@@ -152,6 +135,7 @@ class FourthNodeIT {
                 () -> old.cluster().at("/mesh/whole").asBoolean());
         // The desk has no settings of a node.
         run("unset ROLLCALL_START_WARM_UP ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("check"));
-        assertThat(outputs()).doesNotContain("ROLLCALL_AT");
+        assertThat(running.values().stream().map(TestProcess::output).collect(Collectors.joining()))
+                .doesNotContain("ROLLCALL_AT");
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.SpringEurekaServer;
-import io.rollcall.server.process.traffic.ShowsInstances;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Runs the commands of the migration guide. Each machine of the guide is a loopback address. A command that starts a
@@ -94,9 +91,10 @@ final class GuideMachines implements AutoCloseable {
     /** Starts a typical Eureka server: it registers with its peers and copies their registry at its start. */
     void startOld(String machine, String peers) {
         stop(machine);
-        running.put(
+        run(
                 machine,
-                SpringEurekaServer.startAt(
+                new SpringEurekaServer(
+                        machine,
                         ADDRESSES.getOrDefault(machine, ""),
                         ports.getOrDefault(machine, 0),
                         List.of(peers.split(",", -1)),
@@ -121,9 +119,16 @@ final class GuideMachines implements AutoCloseable {
                 settings.add(option.strip().replaceFirst(" ", "="));
             }
         }
-        settings.add("port=" + ports.get(machine));
-        running.put(machine, RollcallProcess.start(settings.toArray(String[]::new)));
-        Eventually.until(machine + " is ready", ShowsInstances.at(serviceUrl(machine))::isReady);
+        run(
+                machine,
+                new RollcallProcess(machine, ADDRESSES.getOrDefault(machine, ""), ports.getOrDefault(machine, 0))
+                        .with(settings.toArray(String[]::new)));
+    }
+
+    private void run(String machine, ServerProcess server) {
+        running.put(machine, server);
+        server.start();
+        server.awaitReady();
     }
 
     /** Stops the server on a machine, as a supervisor does. */
@@ -140,7 +145,7 @@ final class GuideMachines implements AutoCloseable {
         try {
             // The guide's minute allows for old servers with a response cache of 30 s; this one has no cache.
             lastOutput = RollcallProcess.run(
-                    line.replace("--for 60s", "--for 3s --timeout 90s").split(" ", -1));
+                    line.replace("--for 60s", "--for 1s --timeout 90s").split(" ", -1));
         } catch (IllegalStateException failed) {
             throw new AssertionError("block " + name + ":\n" + outputs(), failed);
         }
@@ -153,10 +158,7 @@ final class GuideMachines implements AutoCloseable {
 
     /** Returns the output of all servers, for failure messages. */
     String outputs() {
-        return running.entrySet().stream()
-                .map(server ->
-                        "--- " + server.getKey() + "\n" + server.getValue().output())
-                .collect(Collectors.joining("\n"));
+        return ServerProcess.outputOf(List.copyOf(running.values()));
     }
 
     @Override

@@ -48,13 +48,18 @@ class MigrationGuideIT {
                         .toList();
                 machines.startOld(machine, String.join(",", others));
             }
-            fleet = new Traffic(
-                    50, Migration::client, old.stream().map(this::at).toList(), old.size());
+            fleet = new Traffic()
+                    .add(
+                            50,
+                            Migration::client,
+                            Duration.ofSeconds(5),
+                            old.stream().map(this::at).toList(),
+                            old.size());
             old.forEach(this::awaitFleet);
         }
 
         private static FleetInstance client(int number) {
-            return FleetInstance.of("fleet-" + number, Duration.ofSeconds(15));
+            return FleetInstance.of("fleet-" + number, Duration.ofSeconds(30));
         }
 
         private void deployClients(List<String> serviceUrls) {
@@ -144,12 +149,12 @@ class MigrationGuideIT {
 
         /** Checks that the watch detects a missing instance. */
         void assertTheWatchSees(String machine) {
-            watch.expect(at(machine), Set.of("nobody"));
-            Eventually.until("the watch sees that nobody is missing", () -> !watch.losses()
+            watch.expect(at(machine), Set.of("absent"));
+            Eventually.until("the watch reports the absent instance", () -> !watch.losses()
                     .isEmpty());
         }
 
-        void assertNobodyLost() {
+        void assertNothingLost() {
             watch.assertNothingLost(machines::outputs);
         }
 
@@ -167,6 +172,7 @@ class MigrationGuideIT {
     void the_short_migration_and_its_reversal() {
         try (Migration migration = new Migration(List.of("old-1"))) {
             migration.carryOut("short-node", "short-import");
+            migration.awaitFleet("new-1");
             migration.watch("new-1");
             migration.carryOut("short-clients");
             migration.awaitFleet("new-1");
@@ -174,7 +180,7 @@ class MigrationGuideIT {
             migration.forget("new-1");
             migration.carryOut("short-clients-back");
             migration.awaitFleet("old-1");
-            migration.assertNobodyLost();
+            migration.assertNothingLost();
             migration.assertTheWatchSees("new-1");
         }
     }
@@ -234,7 +240,7 @@ class MigrationGuideIT {
             migration.awaitNothingHeld("new-1");
             migration.awaitNothingHeld("new-2");
             migration.assertOverridden("new-2", 7);
-            migration.assertNobodyLost();
+            migration.assertNothingLost();
 
             migration.roll("node", "new");
             migration.carryOut("server-with-nodes");
@@ -244,7 +250,7 @@ class MigrationGuideIT {
             migration.carryOut("clients-back");
             migration.awaitFleet("new-1");
             migration.awaitFleet("old-2");
-            migration.assertNobodyLost();
+            migration.assertNothingLost();
             migration.forget("new-1");
             migration.forget("new-2");
             migration.carryOut("nodes-stopped");
@@ -253,7 +259,7 @@ class MigrationGuideIT {
             migration.awaitFleet("old-2");
             migration.assertOverridden("old-1", 7);
             migration.assertOverridden("old-2", 8);
-            migration.watch.assertLooks(100, List.of(migration.at("new-1"), migration.at("new-2")));
+            migration.watch.awaitLooks(100, List.of(migration.at("new-1"), migration.at("new-2")));
         }
     }
 

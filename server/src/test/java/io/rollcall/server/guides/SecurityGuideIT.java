@@ -2,7 +2,8 @@ package io.rollcall.server.guides;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
@@ -13,14 +14,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,13 +34,19 @@ public class SecurityGuideIT {
     public static final Guide GUIDE = new Guide(Path.of("..", "docs", "security.md"));
 
     private static final Pattern HOST = Pattern.compile("10\\.0\\.0\\.([567])(:8761)?");
-    private static final Pattern SECRET = Pattern.compile("(?<![\\w-])[\\w-]{43}(?![\\w-])");
 
-    @TempDir
-    Path folder = Path.of(".");
+    private final Path folder;
+
+    @AutoClose
+    private final Shell shell;
 
     private final List<Integer> ports = Ports.free(3);
     private final Set<String> done = new LinkedHashSet<>();
+
+    SecurityGuideIT(@TempDir Path folder) {
+        this.folder = folder;
+        shell = new Shell(folder);
+    }
 
     /** Returns the lines of a block, for nodes on this machine. */
     private String script(String name) {
@@ -54,21 +60,8 @@ public class SecurityGuideIT {
                 .replaceAll(host -> "127.0.0.1:" + ports.get(Integer.parseInt(host.group(1)) - 5));
     }
 
-    private ProcessBuilder shell(String name) {
-        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script(name)).directory(folder.toFile());
-        shell.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
-        return shell.redirectErrorStream(true);
-    }
-
     private String run(String name) {
-        TestProcess run = TestProcess.start(shell(name), line -> {});
-        int status = run.awaitEnd(Duration.ofMinutes(2));
-        assertThat(status).as("block %s:\n%s", name, run.output()).isZero();
-        return run.output();
-    }
-
-    public static List<String> secrets(String output) {
-        return SECRET.matcher(output).results().map(MatchResult::group).toList();
+        return shell.run(script(name));
     }
 
     private SecuredNode node(String credentials) {
@@ -80,12 +73,12 @@ public class SecurityGuideIT {
 
     @Test
     void the_commands_of_the_page_work_one_after_the_other() throws IOException {
-        RollcallProcess.install(folder);
-        List<String> first = secrets(run("init"));
+
+        List<String> first = SecuredSetup.secrets(run("init"));
         String ops = first.get(0);
         String clients = first.get(1);
-        try (TestProcess node = TestProcess.start(shell("start"), line -> {})) {
-            Eventually.until("the node is ready", () -> node("").isReady());
+        try (TestProcess node = shell.start(script("start"))) {
+            Eventually.until("the node is ready", () -> node.output().contains("Eureka clients") && node("").isReady());
             assertThat(run("ready")).contains("UP");
             assertThat(node("").get("/eureka/apps").status()).isEqualTo(401);
             assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
@@ -95,7 +88,7 @@ public class SecurityGuideIT {
             Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
             assertThat(run("operate")).contains("\"state\"");
 
-            String second = secrets(run("second-secret")).get(0);
+            String second = SecuredSetup.secrets(run("second-secret")).get(0);
             Eventually.until(() -> node("clients:" + second).get("/eureka/apps").status() == 200);
             assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
             run("old-secret");

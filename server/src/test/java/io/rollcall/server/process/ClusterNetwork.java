@@ -7,17 +7,15 @@ import java.util.List;
 public interface ClusterNetwork extends AutoCloseable {
     List<String> NODES = List.of("a", "b", "c");
 
-    /** Host and port at which clients reach a node. */
-    String address(String node);
+    String host(String node);
+
+    int port(String node);
 
     /** The URL by which one node knows another. */
     String peer(String from, String to);
 
     /** The command in front of {@code java} that runs a node in its place on the network. */
     List<String> launcher(String node);
-
-    /** The arguments with which a node listens at its address. */
-    List<String> arguments(String node);
 
     /** Drops all packets from one node to the other: requests and answers. */
     void lose(String from, String to);

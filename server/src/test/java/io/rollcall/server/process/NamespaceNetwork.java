@@ -1,5 +1,6 @@
 package io.rollcall.server.process;
 
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,9 +18,14 @@ public final class NamespaceNetwork implements ClusterNetwork {
     private static final String TABLE = "inet rollcall";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Creates the network. Requires that {@link #missing} is empty. */
+    /** Creates the network. Skips the test if this machine cannot. */
     public NamespaceNetwork() {
+        Needs.root("create network namespaces");
+        Needs.program("ip", "apt-get install iproute2");
+        Needs.program("nft", "apt-get install nftables");
         sweep();
+        attempt("ip netns add rcprobe").ifPresent(why -> Needs.that(false, "no network namespaces: " + why));
+        run("ip netns del rcprobe");
         run("ip link add " + BRIDGE + " type bridge");
         run("ip addr add " + SUBNET + "1/24 dev " + BRIDGE);
         run("ip link set " + BRIDGE + " up");
@@ -33,47 +39,28 @@ public final class NamespaceNetwork implements ClusterNetwork {
         }
     }
 
-    /** The reason why this machine cannot create such a network; empty if it can. */
-    public static Optional<String> missing() {
-        if (!"root".equals(System.getProperty("user.name"))) {
-            return Optional.of("it needs root, for network namespaces");
-        }
-        for (String command : List.of("ip -V", "nft -v")) {
-            if (attempt(command).isPresent()) {
-                return Optional.of("it needs the commands ip and nft (Debian: apt-get install iproute2 nftables)");
-            }
-        }
-        Optional<String> refused = attempt("ip netns add rcprobe");
-        attempt("ip netns del rcprobe");
-        return refused.map(why -> "network namespaces are not to be had: " + why);
-    }
-
     private static String namespace(String node) {
         return "rollcall-" + node;
     }
 
-    private static String host(String node) {
+    @Override
+    public String host(String node) {
         return SUBNET + (11 + NODES.indexOf(node));
     }
 
     @Override
-    public String address(String node) {
-        return host(node) + ":" + PORT;
+    public int port(String node) {
+        return PORT;
     }
 
     @Override
     public String peer(String from, String to) {
-        return "http://" + address(to);
+        return "http://" + host(to) + ":" + PORT;
     }
 
     @Override
     public List<String> launcher(String node) {
         return List.of("ip", "netns", "exec", namespace(node));
-    }
-
-    @Override
-    public List<String> arguments(String node) {
-        return List.of("--port", String.valueOf(PORT), "--bind", host(node), "--insecure");
     }
 
     @Override

@@ -1,122 +1,217 @@
 package io.rollcall.server.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.awaitility.Awaitility;
+import java.util.stream.Collectors;
 
-/** Three nodes a, b and c, each in its own process, on a network that a test can break. */
+/**
+ * Three nodes a, b and c, each in its own process.
+ *
+ * <pre>{@code
+ * try (ProcessCluster cluster = new ProcessCluster(folder).secured().with("log.level=debug").start()) {
+ *     cluster.a.kill();
+ * }
+ * }</pre>
+ */
 public final class ProcessCluster implements AutoCloseable {
-    public final ClusterNetwork network;
-    public final ClusterNode a;
-    public final ClusterNode b;
-    public final ClusterNode c;
-    public final List<ClusterNode> nodes;
+    public final RollcallProcess a;
+    public final RollcallProcess b;
+    public final RollcallProcess c;
+    public final List<RollcallProcess> nodes = new ArrayList<>();
 
-    /** Starts the nodes and waits until all are ready and reach each other. */
-    public ProcessCluster(ClusterNetwork network, Path folder, String... arguments) {
-        this.network = network;
-        a = node("a", folder, arguments);
-        b = node("b", folder, arguments);
-        c = node("c", folder, arguments);
-        nodes = List.of(a, b, c);
+    private final Path folder;
+    private final List<String> shared = new ArrayList<>();
+    private Optional<RaftMembers> members = Optional.empty();
+
+    /** Creates nodes on free ports of loopback. Their processes start with {@link #start}. */
+    public ProcessCluster(Path folder) {
+        this.folder = folder;
+        a = add("a", "127.0.0.1", Ports.free());
+        b = add("b", "127.0.0.1", Ports.free());
+        c = add("c", "127.0.0.1", Ports.free());
+        with("peers=file:" + writePeers(), "cluster-secret-file=" + RollcallProcess.secretFile(folder));
+    }
+
+    /** Creates nodes on a network that the test can break. The test also closes it. */
+    public ProcessCluster(Path folder, ClusterNetwork network) {
+        this.folder = folder;
+        a = add("a", network.host("a"), network.port("a"));
+        b = add("b", network.host("b"), network.port("b"));
+        c = add("c", network.host("c"), network.port("c"));
+        with("cluster-secret-file=" + RollcallProcess.secretFile(folder));
+        for (RollcallProcess node : nodes) {
+            node.launchWith(network.launcher(node.name()));
+            node.with("insecure=" + !network.host(node.name()).startsWith("127."));
+            node.with(without(node).stream()
+                    .map(other -> network.peer(node.name(), other.name()))
+                    .collect(Collectors.joining(",", "peers=", "")));
+        }
+    }
+
+    private RollcallProcess add(String name, String host, int port) {
+        RollcallProcess node = new RollcallProcess(name, host, port)
+                .with("name=" + name, "data-dir=" + folder.resolve("data"))
+                .with(shared.toArray(String[]::new));
+        nodes.add(node);
+        return node;
+    }
+
+    /** Running nodes read this file every second, so they learn of new nodes. */
+    private Path writePeers() {
         try {
-            nodes.forEach(ClusterNode::start);
-            nodes.forEach(ClusterNode::awaitReady);
+            return Files.write(
+                    folder.resolve("peers"),
+                    nodes.stream().map(node -> "http://" + node.address()).toList());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Gives all nodes more settings, each {@code key=value}, from their next start on. */
+    public ProcessCluster with(String... settings) {
+        shared.addAll(List.of(settings));
+        nodes.forEach(node -> node.with(settings));
+        return this;
+    }
+
+    /** Runs another version from the next start on. */
+    public ProcessCluster of(RollcallJar release) {
+        nodes.forEach(node -> node.of(release));
+        return this;
+    }
+
+    /** Makes the nodes the members of a Raft group. */
+    public ProcessCluster persistent() {
+        return persistent(new RaftMembers());
+    }
+
+    /** Gives the nodes the current addresses of these members, from their next start on. */
+    public ProcessCluster persistent(RaftMembers group) {
+        members = Optional.of(group);
+        nodes.forEach(node -> node.with(group.setting(node.name())));
+        // On a busy machine, the default leads to needless elections.
+        return with("raft.election-timeout=1s");
+    }
+
+    /**
+     * Sets the nodes up with {@code rollcall init}: TLS, an access file in the folder of each node, and a Raft group.
+     * Requests to a node have the operator's credentials, and {@link RollcallProcess#setup} has all else.
+     */
+    public ProcessCluster secured() {
+        SecuredSetup setup = SecuredSetup.create(
+                folder,
+                nodes.stream().map(node -> node.name() + "=" + node.address()).toList());
+        nodes.forEach(node -> node.securedBy(setup, setup.operator()).without("peers", "cluster-secret-file"));
+        return persistent();
+    }
+
+    /** Starts all nodes at once, and waits until they reach each other and, as members, have a leader. */
+    public ProcessCluster start() {
+        try {
+            nodes.forEach(RollcallProcess::start);
+            nodes.forEach(RollcallProcess::awaitReady);
             awaitWhole();
+            if (members.isPresent()) {
+                awaitLeader();
+            }
+            return this;
         } catch (RuntimeException | Error failed) {
             close();
             throw failed;
         }
     }
 
-    private ClusterNode node(String name, Path folder, String... arguments) {
-        List<String> peers = ClusterNetwork.NODES.stream()
-                .filter(other -> !other.equals(name))
-                .map(other -> network.peer(name, other))
-                .toList();
-        List<String> all = new ArrayList<>(network.arguments(name));
-        all.addAll(List.of("--peers", String.join(",", peers)));
-        all.addAll(List.of(
-                "--cluster-secret-file", RollcallProcess.secretFile(folder).toString()));
-        all.addAll(List.of(arguments));
-        return new ClusterNode(name, network.address(name), network.launcher(name), all);
+    /** Restarts one node after the other. */
+    public void roll() {
+        for (RollcallProcess node : nodes) {
+            node.restart();
+            awaitWhole();
+        }
+    }
+
+    /** Replaces a lost member by a node that is not started yet. Running nodes keep their list of members. */
+    public RollcallProcess replace(RollcallProcess gone, String by) {
+        nodes.remove(gone);
+        members().remove(gone.name());
+        members().move(by);
+        RollcallProcess node = add(by, "127.0.0.1", Ports.free());
+        writePeers();
+        persistent(members());
+        return node;
+    }
+
+    public RaftMembers members() {
+        return members.orElseThrow();
+    }
+
+    public List<RollcallProcess> without(RollcallProcess gone) {
+        return nodes.stream().filter(node -> node != gone).toList();
     }
 
     /** Waits until each node reports that all nodes reach each other. */
     public void awaitWhole() {
-        awaitWhole(nodes);
-    }
-
-    static void awaitWhole(List<ClusterNode> nodes) {
         Eventually.asserted(() -> {
-            for (ClusterNode node : nodes) {
+            for (RollcallProcess node : nodes) {
                 JsonNode cluster = node.cluster();
                 if (!cluster.at("/mesh/whole").asBoolean()
                         || cluster.path("nodes").size() < nodes.size()) {
-                    throw new AssertionError(node + " says " + cluster);
+                    throw new AssertionError(node + " reports " + cluster);
                 }
             }
         });
     }
 
+    /** Waits for a leader among the available nodes. */
+    public RollcallProcess awaitLeader() {
+        return Eventually.present("a leader", () -> nodes.stream()
+                .filter(node ->
+                        node.turn() != 0 && node.raft().path("role").asText().equals("LEADER"))
+                .findFirst());
+    }
+
     /** Waits until all nodes list exactly these instances. */
-    public void awaitShown(Set<String> ids, Duration atMost) {
-        Awaitility.await("all nodes list the same instances")
-                .atMost(atMost)
-                .pollInterval(Duration.ofMillis(50))
-                .untilAsserted(() -> {
-                    for (ClusterNode node : nodes) {
-                        Set<String> shown = node.instances().orElse(Set.of());
-                        if (!shown.equals(ids)) {
-                            throw new AssertionError(node + " shows " + shown);
-                        }
-                    }
-                });
+    public void awaitShown(Set<String> ids) {
+        Eventually.asserted(() -> nodes.forEach(
+                node -> assertThat(node.instances()).as("at %s", node).contains(ids)));
     }
 
     /** Waits until each pair of nodes has made a new comparison of all instances without a difference. */
     public void awaitEqualDigests() {
         long start = System.nanoTime();
-        Awaitility.await("equal digests")
-                .atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> {
-                    long millis = (System.nanoTime() - start) / 1_000_000;
-                    Set<Set<String>> equal = new HashSet<>();
-                    nodes.forEach(node -> equal.addAll(foundEqual(node, millis)));
-                    if (equal.size() < nodes.size()) {
-                        throw new AssertionError("equal are only " + equal + " of a, b and c; " + a.cluster());
+        Eventually.asserted(() -> {
+            long millis = (System.nanoTime() - start) / 1_000_000;
+            Set<Set<String>> equalPairs = new HashSet<>();
+            for (RollcallProcess node : nodes) {
+                for (JsonNode peer : node.cluster().path("peers")) {
+                    if (peer.at("/digest/result").asText().equals("equal")
+                            && peer.at("/digest/millisAgo").asLong() <= millis) {
+                        equalPairs.add(Set.of(node.name(), peer.path("node").asText()));
                     }
-                });
-    }
-
-    /** The pairs of this node and a peer that a comparison within the last {@code millis} found equal. */
-    private static Set<Set<String>> foundEqual(ClusterNode node, long millis) {
-        Set<Set<String>> equal = new HashSet<>();
-        for (JsonNode peer : node.cluster().path("peers")) {
-            JsonNode digest = peer.path("digest");
-            if (digest.path("result").asText().equals("equal")
-                    && digest.path("millisAgo").asLong() <= millis) {
-                equal.add(Set.of(node.name(), peer.path("node").asText()));
+                }
             }
-        }
-        return equal;
+            assertThat(equalPairs).as("pairs with equal digests").hasSameSizeAs(nodes);
+        });
     }
 
-    /** The output of all nodes, for failure messages. */
+    /** Returns the output of all nodes, for failure messages. */
     public String output() {
-        return ClusterNode.outputOf(nodes);
+        return ServerProcess.outputOf(nodes);
     }
 
     @Override
     public void close() {
-        nodes.forEach(ClusterNode::close);
-        network.close();
+        nodes.forEach(RollcallProcess::close);
     }
 }

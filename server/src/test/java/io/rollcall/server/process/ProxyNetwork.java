@@ -22,7 +22,8 @@ public final class ProxyNetwork implements ClusterNetwork {
         }
     }
 
-    int port(String node) {
+    @Override
+    public int port(String node) {
         return ports.get(NODES.indexOf(node));
     }
 
@@ -35,8 +36,8 @@ public final class ProxyNetwork implements ClusterNetwork {
     }
 
     @Override
-    public String address(String node) {
-        return "127.0.0.1:" + port(node);
+    public String host(String node) {
+        return "127.0.0.1";
     }
 
     @Override
@@ -47,11 +48,6 @@ public final class ProxyNetwork implements ClusterNetwork {
     @Override
     public List<String> launcher(String node) {
         return List.of();
-    }
-
-    @Override
-    public List<String> arguments(String node) {
-        return List.of("--port", String.valueOf(port(node)));
     }
 
     @Override

@@ -1,69 +1,105 @@
 package io.rollcall.server.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.process.traffic.SecuredNode;
+import io.rollcall.server.process.traffic.ShowsInstances;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A Rollcall node in its own process, started from the jar on a free loopback port. */
+/** A node in its own process. Settings have the form {@code key=value}; changes take effect at the next start. */
 public final class RollcallProcess extends ServerProcess {
-    private static final Pattern SERVICE_URL = Pattern.compile("https?://[^ :/]+:\\d+/eureka/");
-    private static final Duration START = Duration.ofMinutes(2);
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private RollcallJar release = RollcallJar.CURRENT;
+    private Path folder = Path.of(".");
+    private List<String> launcher = List.of();
+    private List<String> javaOptions = List.of();
+    private Optional<SecuredSetup> setup = Optional.empty();
+    private volatile ShowsInstances caller = ShowsInstances.at("http://" + address());
 
-    private final Optional<SecuredSetup> setup;
-    private final HttpClient client;
-
-    private RollcallProcess(TestProcess process, String serviceUrl) {
-        super(process, serviceUrl);
-        setup = Optional.empty();
-        client = super.client();
+    /** Creates a node on a free port of loopback. Its process starts with {@link #start}. */
+    public RollcallProcess(String... settings) {
+        this("rollcall", "127.0.0.1", Ports.free());
+        with(settings);
     }
 
-    private RollcallProcess(TestProcess process, SecuredSetup setup) {
-        super(process, setup.serviceUrl());
-        this.setup = Optional.of(setup);
-        client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .sslContext(setup.tls())
-                .build();
+    /** Creates a node at an address. The name is for messages, and is no setting. */
+    public RollcallProcess(String name, String host, int port) {
+        super(name, host, port);
+        with("bind=" + host, "port=" + port);
     }
 
-    /** Starts a node with settings of the form {@code key=value}. It uses a free port unless they set one. */
-    public static RollcallProcess start(String... settings) {
-        return start(program(), settings);
+    /** Starts this node, and waits until it is ready. */
+    public RollcallProcess started() {
+        start();
+        awaitReady();
+        return this;
     }
 
-    /** Starts a node that {@code rollcall init} has set up, with more settings of the form {@code key=value}. */
-    public static RollcallProcess start(SecuredSetup setup, String... settings) {
-        List<String> arguments = new ArrayList<>(program());
-        arguments.addAll(List.of("serve", "--config", "rollcall.yaml"));
-        Stream.of(settings).map(setting -> "--" + setting).forEach(arguments::add);
-        TestProcess process = TestProcess.javaIn(setup.nodeFolder(), arguments);
-        process.awaitLine(SERVICE_URL, START);
-        return new RollcallProcess(process, setup);
+    public RollcallProcess with(String... more) {
+        Stream.of(more).map(setting -> setting.split("=", 2)).forEach(parts -> settings.put(parts[0], parts[1]));
+        return this;
     }
 
-    /** Starts a node of the first release from the jar that the system property {@code released.jar} names. */
-    public static RollcallProcess startReleased(String... settings) {
-        return start(releasedProgram(), settings);
+    public RollcallProcess without(String... keys) {
+        Stream.of(keys).forEach(settings::remove);
+        return this;
     }
 
-    /** Returns the arguments of {@code java} that run the first release. */
-    public static List<String> releasedProgram() {
-        String jar = System.getProperty("released.jar", "");
-        if (!Files.isRegularFile(Path.of(jar))) {
-            throw new IllegalStateException("docs/testing.md says how to build the jar that -Dreleased.jar names");
-        }
-        return List.of("-jar", jar);
+    public RollcallProcess of(RollcallJar other) {
+        release = other;
+        return this;
+    }
+
+    /** Sets the working directory. */
+    public RollcallProcess in(Path directory) {
+        folder = directory;
+        return this;
+    }
+
+    public RollcallProcess withJavaOptions(String... options) {
+        javaOptions = List.of(options);
+        return this;
+    }
+
+    /** Sets the command in front of {@code java}. */
+    void launchWith(List<String> command) {
+        launcher = command;
+    }
+
+    /** Uses the files that {@code rollcall init} has written for the name of this node. */
+    RollcallProcess securedBy(SecuredSetup files, String credentials) {
+        setup = Optional.of(files);
+        callAs(new SecuredNode("https://" + address(), files.client(), credentials));
+        return in(files.folder().resolve(name())).with("config=rollcall.yaml");
+    }
+
+    /** Sends all further requests with the scheme, trust and credentials of this caller. */
+    public void callAs(ShowsInstances other) {
+        caller = other;
+    }
+
+    @Override
+    public String url() {
+        return caller.url();
+    }
+
+    @Override
+    public HttpClient client() {
+        return caller.client();
     }
 
     @Override
@@ -72,39 +108,50 @@ public final class RollcallProcess extends ServerProcess {
     }
 
     @Override
-    public HttpClient client() {
-        return client;
+    TestProcess launch() {
+        List<String> arguments = new ArrayList<>(javaOptions);
+        arguments.addAll(release.program());
+        arguments.add("serve");
+        settings.forEach((key, value) -> arguments.add("--" + key + "=" + value));
+        return TestProcess.java(folder, launcher, arguments);
     }
 
-    /** Returns the arguments of {@code java} that run Rollcall: from its jar if there is one, else from these classes. */
-    public static List<String> program() {
-        String jar = System.getProperty("rollcall.jar");
-        return jar != null
-                ? List.of("-jar", jar)
-                : List.of("-cp", System.getProperty("java.class.path"), "io.rollcall.server.Main");
+    @Override
+    public void awaitListening() {
+        awaitLine("Eureka clients");
     }
 
-    /** Writes a program {@code rollcall} for scripts, with more options of the JVM. */
-    public static void install(Path folder, String... options) {
-        List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("java")));
-        command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        command.addAll(List.of(options));
-        command.addAll(program());
-        try {
-            Path program = Files.writeString(
-                    folder.resolve("rollcall"), "#!/bin/sh\nexec '" + String.join("' '", command) + "' \"$@\"\n");
-            Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+    @Override
+    public void awaitReady() {
+        awaitListening();
+        Eventually.asserted(() -> assertThat(isReady())
+                .withFailMessage(() -> this + " is not ready:\n" + output())
+                .isTrue());
+        super.awaitReady();
+    }
+
+    /** Stops the node cleanly, starts it again, and waits until it is ready. */
+    public void restart() {
+        assertThat(stop()).as(this::output).isZero();
+        started();
+    }
+
+    /** Returns the node's report about the Raft group. */
+    public JsonNode raft() {
+        return read("/api/v1/raft");
+    }
+
+    /** Runs {@code rollcall raft ...} against this node, and returns the output. */
+    public String operate(String words) {
+        return run(("raft " + words + " --at " + url()).split(" ", -1));
     }
 
     /** Runs a command of Rollcall, and returns its output. Fails if its exit status is not 0. */
     public static String run(String... words) {
-        List<String> command = new ArrayList<>(program());
+        List<String> command = new ArrayList<>(RollcallJar.CURRENT.program());
         command.addAll(List.of(words));
         TestProcess run = TestProcess.java(command);
-        int status = run.awaitEnd(Duration.ofMinutes(3));
+        int status = run.awaitEnd(Eventually.PATIENCE);
         if (status != 0) {
             throw new IllegalStateException(
                     "rollcall " + String.join(" ", words) + " ended with " + status + ":\n" + run.output());
@@ -119,19 +166,5 @@ public final class RollcallProcess extends ServerProcess {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    private static RollcallProcess start(List<String> program, String... settings) {
-        List<String> arguments = new ArrayList<>(program);
-        arguments.add("serve");
-        if (Stream.of(settings).noneMatch(setting -> setting.startsWith("port="))) {
-            arguments.add("--port=0");
-        }
-        for (String setting : settings) {
-            arguments.add("--" + setting);
-        }
-        TestProcess process = TestProcess.java(arguments);
-        return new RollcallProcess(
-                process, process.awaitLine(SERVICE_URL, START).group());
     }
 }

@@ -3,80 +3,91 @@ package io.rollcall.server.process;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
-import io.rollcall.server.system.clients.spring.SpringClient;
+import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Ports;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * What {@code rollcall init} writes and prints for one node on loopback.
+ * The files and the output of {@code rollcall init} for nodes on loopback.
  *
- * @param folder the folder that it created
- * @param lines the settings that it prints for a Spring application
+ * @param folder has one folder for each node, and {@code clients}
  */
-public record SecuredSetup(Path folder, List<String> lines) {
-    private static final String URL = "eureka.client.service-url.defaultZone=";
+public record SecuredSetup(Path folder, String printed) {
+    private static final Pattern SECRET = Pattern.compile("(?<![\\w-])[\\w-]{43}(?![\\w-])");
 
-    public static SecuredSetup create() {
-        try {
-            return create(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "secured"));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    /** Writes the files of a node below this folder. */
+    /** Writes the files of one node, named a, below a folder. */
     public static SecuredSetup create(Path parent) {
+        return create(parent, List.of("a=127.0.0.1:" + Ports.free()));
+    }
+
+    /** Writes the files of several nodes, each {@code NAME=HOST:PORT}, below a folder. */
+    public static SecuredSetup create(Path parent, List<String> nodes) {
         Path folder = parent.resolve("secured");
-        String printed = RollcallProcess.run("init", "--folder", folder.toString(), "a=127.0.0.1:" + Ports.free());
-        return new SecuredSetup(
-                folder,
-                printed.lines()
-                        .filter(line -> line.startsWith("eureka.client."))
-                        .map(line -> line.replace("file:", "file:" + folder.resolve("clients") + "/"))
-                        .toList());
+        List<String> init = new ArrayList<>(List.of("init", "--folder", folder.toString()));
+        init.addAll(nodes);
+        return new SecuredSetup(folder, RollcallProcess.run(init.toArray(String[]::new)));
     }
 
-    /** The URL for clients, with their name and secret. */
-    String serviceUrl() {
-        return lines.get(0).substring(URL.length());
+    /** Creates node a on a free port, whose requests have the credentials of clients. */
+    public RollcallProcess node() {
+        return new RollcallProcess("a", "127.0.0.1", Ports.free()).securedBy(this, clients());
     }
 
-    /** The URL for a client with another name and secret. */
-    public String serviceUrl(String credentials) {
-        return serviceUrl().replaceFirst("//.*@", "//" + credentials + "@");
+    /** Returns the secrets in the output of a command. */
+    public static List<String> secrets(String output) {
+        return SECRET.matcher(output).results().map(MatchResult::group).toList();
     }
 
-    /** Adds a name to an access file, and returns it with its secret: {@code NAME:SECRET}. */
+    /** Returns {@code NAME:SECRET} of the operator. */
+    public String operator() {
+        return "ops:" + secrets(printed).get(0);
+    }
+
+    /** Returns {@code NAME:SECRET} of the applications, from the service URL that the command printed. */
+    public String clients() {
+        return springLines().get(0).replaceFirst(".*?https://([^@]*)@.*", "$1");
+    }
+
+    /** Returns the settings by which a Spring application trusts the nodes, as the command printed them. */
+    public List<String> springTrust() {
+        return springLines().stream().skip(1).toList();
+    }
+
+    private List<String> springLines() {
+        return printed.lines()
+                .filter(line -> line.startsWith("eureka.client."))
+                .map(line -> line.replace("file:", "file:" + folder.resolve("clients") + "/"))
+                .toList();
+    }
+
+    /** Adds a name to an access file, and returns {@code NAME:SECRET}. */
     public static String addName(String name, String role, Path file) {
         String printed = RollcallProcess.run("access", "add", name, role, "--file", file.toString());
         return name + ":" + printed.lines().reduce((first, last) -> last).orElseThrow();
     }
 
-    /** The settings by which a Spring application trusts the node: those that {@code rollcall init} prints, if it can. */
-    public List<String> springTrust(SpringClient.Transport transport) {
-        // Spring's WebClient transport ignores eureka.client.tls.*.
-        return transport == SpringClient.Transport.WEB_CLIENT
-                ? List.of(
-                        "spring.ssl.bundle.pem.rollcall.truststore.certificate=file:" + trusted(),
-                        "spring.http.reactiveclient.ssl.bundle=rollcall")
-                : lines.subList(1, lines.size());
-    }
-
+    /** Returns the folder of node a. */
     public Path nodeFolder() {
         return folder.resolve("a");
     }
 
-    /** The authority to trust, in PEM format. */
+    /** Returns the authority to trust, in PEM format. */
     public Path trusted() {
         return folder.resolve("clients/trusted.pem");
+    }
+
+    /** Returns a client that trusts the nodes. */
+    public HttpClient client() {
+        return SecuredNode.trusting(folder.resolve("clients"));
     }
 
     /** A context that trusts the node, and that can also take its place. */

@@ -1,114 +1,128 @@
 package io.rollcall.server.process;
 
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /**
- * A real Spring Cloud Netflix Eureka server on a loopback port, standalone unless it has peers. It runs on the class
- * path of the {@code reference} module plus {@link EurekaApplication}. Its read-only cache is off, so that the next
- * read shows a write, as with Rollcall. All other settings have their defaults unless a property changes them.
+ * A real Spring Cloud Netflix Eureka server on loopback. It runs {@link EurekaApplication} on the class path of the
+ * module {@code reference}. Its caches are off or short, so that the next read shows a write, as with Rollcall.
  */
 public final class SpringEurekaServer extends ServerProcess {
-    private static final Pattern PORT = Pattern.compile("Tomcat started on port (\\d+)");
-    private static final Duration START = Duration.ofSeconds(60);
+    private final List<String> properties = new ArrayList<>(List.of(
+            "eureka.client.register-with-eureka=false",
+            "eureka.client.fetch-registry=false",
+            "eureka.server.use-read-only-response-cache=false",
+            // A change during a read does not reach this cache, which then shows the old state until it expires.
+            "eureka.server.response-cache-auto-expiration-in-seconds=1"));
 
-    private SpringEurekaServer(TestProcess process, String serviceUrl) {
-        super(process, serviceUrl);
-    }
-
-    /** Starts the server on a free port. Properties have the form {@code key=value} and override the test's own. */
-    public static SpringEurekaServer start(String... properties) {
-        List<String> all = new ArrayList<>(List.of(
-                "server.address=127.0.0.1",
-                "server.port=0",
-                "eureka.instance.hostname=localhost",
-                // The server ignores a service URL with its own host name as a peer.
-                "eureka.client.service-url.defaultZone=http://localhost:1/eureka/"));
-        all.addAll(List.of(properties));
-        return start("localhost", all);
+    /** Creates a server without peers. Its process starts with {@link #start}. */
+    public SpringEurekaServer() {
+        this("eureka", "127.0.0.1", Ports.free(), List.of("http://127.0.0.1:1/eureka/"));
     }
 
     /**
-     * Starts a server that replicates to peers.
+     * Creates a server that replicates to peers.
      *
-     * @param address loopback address, also used as host name: the server ignores peers with its own host name,
-     *     whatever their port
-     * @param peers service URLs of its peers; its own may be among them
-     * @param properties of the form {@code key=value}; those of the JVM begin with {@code -D}
+     * @param host loopback address. The server ignores peers with its own host, whatever their port
+     * @param peers service URLs; its own may be among them
+     * @param more system properties, each {@code key=value}
      */
-    public static SpringEurekaServer startAt(String address, int port, List<String> peers, String... properties) {
-        List<String> all = new ArrayList<>(List.of(
-                "server.address=" + address,
+    public SpringEurekaServer(String name, String host, int port, List<String> peers, String... more) {
+        super(name, host, port);
+        properties.addAll(List.of(
+                "server.address=" + host,
                 "server.port=" + port,
-                "eureka.instance.hostname=" + address,
+                "eureka.instance.hostname=" + host,
                 "eureka.client.service-url.defaultZone=" + String.join(",", peers)));
-        all.addAll(List.of(properties));
-        return start(address, all);
+        properties.addAll(List.of(more));
     }
 
-    private static SpringEurekaServer start(String host, List<String> properties) {
-        Map<String, String> arguments = new LinkedHashMap<>();
-        for (String own : List.of(
-                "eureka.client.register-with-eureka=false",
-                "eureka.client.fetch-registry=false",
-                "eureka.server.use-read-only-response-cache=false")) {
-            arguments.put(own.substring(0, own.indexOf('=')), own);
-        }
-        // Spring would turn a repeated property into a list.
-        properties.forEach(property -> arguments.put(property.substring(0, property.indexOf('=')), property));
-        List<String> command = new ArrayList<>(List.of("-cp", classPath(), EurekaApplication.class.getName()));
-        for (String argument : arguments.values()) {
-            if (argument.startsWith("-D")) {
-                command.add(0, argument);
-            } else {
-                command.add("--" + argument);
-            }
-        }
-        TestProcess process = TestProcess.java(command);
-        String port = process.awaitLine(PORT, START).group(1);
-        SpringEurekaServer server = new SpringEurekaServer(process, "http://" + host + ":" + port + "/eureka/");
-        server.awaitFirstAnswer();
-        return server;
-    }
-
-    /** The port opens before the registry is ready, so wait for the first successful answer. */
-    private void awaitFirstAnswer() {
-        Awaitility.await("the Spring server's first answer")
-                .atMost(START)
-                .ignoreExceptions()
-                .until(() -> get("apps").status() == 200);
-    }
-
-    private static String classPath() {
-        Path list = Path.of(System.getProperty("spring.eureka.classpath", "reference/target/spring-eureka.classpath"));
-        try {
-            Path own = Path.of(EurekaApplication.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            return own + File.pathSeparator + Files.readString(list).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The module server/reference has not been packaged", e);
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
+    /** Starts this server, and waits until it answers. */
+    public SpringEurekaServer started() {
+        start();
+        awaitReady();
+        return this;
     }
 
     @Override
-    public void close() {
-        kill();
+    TestProcess launch() {
+        return TestProcess.java(withProperties(program()));
+    }
+
+    private List<String> withProperties(List<String> program) {
+        List<String> arguments = new ArrayList<>();
+        properties.forEach(property -> arguments.add("-D" + property));
+        arguments.addAll(program);
+        return arguments;
+    }
+
+    /** The port opens before the registry is ready, so this waits for the first list. */
+    @Override
+    public void awaitListening() {
+        awaitLine("Tomcat started on port");
+        Eventually.until("the first list of " + this, () -> instances().isPresent());
+    }
+
+    @Override
+    public void awaitReady() {
+        awaitListening();
+        super.awaitReady();
+    }
+
+    /** A Eureka server answers from an empty registry after its start, so only the test knows when it is ready. */
+    @Override
+    public boolean isReady() {
+        return turn() != 0;
+    }
+
+    private static List<String> program() {
+        Path list = Needs.file(
+                Path.of(System.getProperty("spring.eureka.classpath", "reference/target/spring-eureka.classpath")),
+                "mvn -f server/reference package");
+        try {
+            Path own = applicationJar();
+            String classPath = own + File.pathSeparator + Files.readString(list).strip();
+            return StartArchive.speedUp(
+                    List.of("-cp", classPath, EurekaApplication.class.getName()), own, SpringEurekaServer::exercise);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static TestProcess exercise(List<String> program, Path folder) {
+        SpringEurekaServer server = new SpringEurekaServer();
+        TestProcess process = TestProcess.javaIn(folder, server.withProperties(program));
+        Eventually.until(
+                "the first list of a Eureka server", () -> server.instances().isPresent());
+        return process;
+    }
+
+    /** Packs the main class, because a class archive accepts only jars, and only with the same time stamp. */
+    private static Path applicationJar() throws IOException {
+        String file = EurekaApplication.class.getName().replace('.', '/') + ".class";
+        Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
+        Path written = Files.createTempFile(target, "eureka", ".jar");
+        try (InputStream in = Objects.requireNonNull(EurekaApplication.class.getResourceAsStream("/" + file));
+                ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(written))) {
+            out.putNextEntry(new ZipEntry(file));
+            in.transferTo(out);
+        }
+        Files.setLastModifiedTime(written, FileTime.fromMillis(1_000_000_000_000L));
+        return Files.move(written, target.resolve("eureka-application.jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -2,7 +2,6 @@ package io.rollcall.server.process;
 
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TcpProxy.Way;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,7 +35,7 @@ public final class Wiretap implements AutoCloseable {
 
     /** Listens to clients of a server, also if they use TLS. */
     public Wiretap(ServerProcess server) {
-        int target = URI.create(server.serviceUrl()).getPort();
+        int target = server.port();
         proxy = server.setup()
                 .map(setup -> new TcpProxy(target, this::pass, setup.tls()))
                 .orElseGet(() -> new TcpProxy(target, this::pass));

@@ -7,6 +7,7 @@ import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
@@ -42,22 +43,19 @@ class SmallHeapIT {
     private static final int CANCELS = 100;
 
     private final Path folder;
-    private final List<Integer> ports = Ports.free(3);
-    private final HttpTarget node = HttpTarget.at(ports.get(0));
-    private final String members = "--raft.members=a@127.0.0.1:" + ports.get(2);
+    private final RollcallProcess node;
+    private final String members = "raft.members=a@127.0.0.1:" + Ports.free();
 
     SmallHeapIT(@TempDir Path folder) {
         this.folder = folder;
+        node = new RollcallProcess("name=a", "data-dir=" + folder);
     }
 
-    private TestProcess start(String name, int port, int heapMib, String... settings) {
-        List<String> arguments = new ArrayList<>(
-                List.of("-Xmx" + heapMib + "m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
-        arguments.addAll(RollcallProcess.program());
-        arguments.addAll(
-                List.of("serve", "--name=" + name, "--port=" + port, "--data-dir=" + folder, "--start.warm-up=0s"));
-        arguments.addAll(List.of(settings));
-        return TestProcess.java(arguments);
+    private static TestProcess start(RollcallProcess node, int heapMib, String... settings) {
+        node.withJavaOptions("-Xmx" + heapMib + "m", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError")
+                .with(settings)
+                .start();
+        return node.process();
     }
 
     private static TestProcess ready(TestProcess process) {
@@ -77,23 +75,26 @@ class SmallHeapIT {
 
     @ParameterizedTest
     @ValueSource(ints = {128, 256})
-    void a_node_survives_mixed_loads_and_starts_with_what_it_acknowledged(int heapMib) throws Exception {
+    void a_node_survives_mixed_loads_and_keeps_the_acknowledged_entries(int heapMib) throws Exception {
+        if (heapMib > 128) {
+            Needs.longRun();
+        }
         Random random = new Random(SEED * 1_000 + heapMib);
         List<HeapLoads.Kind> kinds = new ArrayList<>(List.of(HeapLoads.Kind.values()));
         Collections.shuffle(kinds, random);
         TestIdentity identity = TestIdentity.create(folder, "node");
         String[] settings = {
             members,
-            "--tls.key-file=" + identity.key(),
-            "--tls.certificates-file=" + identity.certificate(),
-            "--tls.required=false"
+            "tls.key-file=" + identity.key(),
+            "tls.certificates-file=" + identity.certificate(),
+            "tls.required=false"
         };
         Set<String> acknowledged = new ConcurrentSkipListSet<>();
         for (int from = 0; from <= kinds.size(); from += LOADS_AT_ONCE) {
             List<HeapLoads.Kind> now = kinds.subList(from, Math.min(from + LOADS_AT_ONCE, kinds.size()));
-            try (TestProcess process = ready(start("a", ports.get(0), heapMib, settings));
+            try (TestProcess process = ready(start(node, heapMib, settings));
                     HeapLoads loads = new HeapLoads(
-                            ports.get(0), TestIdentity.trusting("TLS", identity), (long) heapMib << 20, acknowledged)) {
+                            node.port(), TestIdentity.trusting("TLS", identity), (long) heapMib << 20, acknowledged)) {
                 try {
                     checkAndCancelSome(acknowledged, random);
                     node.post("/eureka/apps/KEPT", HeapLoads.instance("KEPT", "kept", 10, new Random(0)))
@@ -153,7 +154,7 @@ class SmallHeapIT {
 
     /** Uses new connections, because the node may have closed idle ones. */
     private void checkThatTheNodeServes() throws IOException {
-        int port = ports.get(0);
+        int port = node.port();
         String kept = "/eureka/apps/KEPT/kept";
         String again = HeapLoads.instance("KEPT", "kept", 10, new Random(0)).json();
         HttpConnection.exchange(port, HttpConnection.post("/eureka/apps/KEPT", "", again))
@@ -179,15 +180,15 @@ class SmallHeapIT {
 
     @Test
     void a_node_that_is_too_small_for_its_data_names_a_heap_that_opens_them() {
-        try (TestProcess large = ready(start("a", ports.get(0), 384, members))) {
+        try (TestProcess large = ready(start(node, 384, members))) {
             register(node, 400, "?ephemeral=false");
             large.kill();
         }
         int needed;
-        try (TestProcess small = start("a", ports.get(0), 96, members)) {
+        try (TestProcess small = start(node, 96, members)) {
             needed = awaitNeededMib(small, "its persistent entries");
         }
-        try (TestProcess enough = ready(start("a", ports.get(0), needed, members))) {
+        try (TestProcess enough = ready(start(node, needed, members))) {
             assertListed(400);
             assertThat(enough.output()).doesNotContain("too small for its");
         }
@@ -195,14 +196,14 @@ class SmallHeapIT {
 
     @Test
     void a_node_that_is_too_small_for_its_cluster_names_a_heap_and_recovers_when_instances_leave() {
-        HttpTarget other = HttpTarget.at(ports.get(1));
+        RollcallProcess other = new RollcallProcess("name=b", "data-dir=" + folder);
         String[] cluster = {
-            "--peers=" + node.url() + "," + other.url(), "--cluster-secret-file=" + RollcallProcess.secretFile(folder)
+            "peers=" + node.url() + "," + other.url(), "cluster-secret-file=" + RollcallProcess.secretFile(folder)
         };
-        try (TestProcess large = start("b", ports.get(1), 256, cluster)) {
+        try (TestProcess large = start(other, 256, cluster)) {
             ready(large);
             register(other, 450, "");
-            try (TestProcess small = start("a", ports.get(0), 96, cluster)) {
+            try (TestProcess small = start(node, 96, cluster)) {
                 assertThat(awaitNeededMib(small, "the instances of its cluster"))
                         .isEqualTo(256);
                 node.get("/eureka/apps").expect(503);

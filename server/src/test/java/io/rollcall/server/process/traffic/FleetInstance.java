@@ -10,23 +10,17 @@ import java.util.Map;
  * @param lease duration of the lease; the client renews three times in this time
  * @param dirty its lastDirtyTimestamp
  * @param note a value in its metadata
- * @param patience time-out of a renewal, after which the client uses another server
  */
-public record FleetInstance(String id, Duration lease, long dirty, String note, Duration patience) {
+public record FleetInstance(String id, Duration lease, long dirty, String note) {
     private static final long START = 1_772_366_400_000L;
 
     public static FleetInstance of(String id, Duration lease) {
-        return new FleetInstance(id, lease, START, "first", ShowsInstances.PATIENCE);
+        return new FleetInstance(id, lease, START, "first");
     }
 
     /** Returns a later registration of the same instance, with another note. */
     public FleetInstance changed(String to) {
-        return new FleetInstance(id, lease, dirty + 1, to, patience);
-    }
-
-    /** Returns an instance whose client waits longer for an answer. */
-    public FleetInstance patient(Duration longer) {
-        return new FleetInstance(id, lease, dirty, note, longer);
+        return new FleetInstance(id, lease, dirty + 1, to);
     }
 
     public String path() {
@@ -46,9 +40,12 @@ public record FleetInstance(String id, Duration lease, long dirty, String note, 
         return at.status("POST", "/eureka/apps/FLEET", json());
     }
 
+    String renewal() {
+        return path() + "?status=UP&lastDirtyTimestamp=" + dirty;
+    }
+
     public int renew(ShowsInstances at) {
-        return at.trySend("PUT", path() + "?status=UP&lastDirtyTimestamp=" + dirty, "", patience)
-                .status();
+        return at.status("PUT", renewal(), "");
     }
 
     public int cancel(ShowsInstances at) {

@@ -1,18 +1,21 @@
 package io.rollcall.server.process.traffic;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.process.ClusterNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A persistent instance with the same number in several fields, which reveals a mixture of two versions. */
 public record LedgerEntry(String id, int number) {
     public static final String APP = "LEDGER";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     public String path() {
         return "/api/v1/instances/" + APP + "/" + id;
@@ -32,28 +35,60 @@ public record LedgerEntry(String id, int number) {
     }
 
     /** Writes this entry through a node. */
-    public HttpAnswer put(ClusterNode at, Duration patience) {
+    public HttpAnswer put(ShowsInstances at) {
+        return put(at, ShowsInstances.PATIENCE);
+    }
+
+    /** Writes this entry with another time-out. */
+    public HttpAnswer put(ShowsInstances at, Duration patience) {
         return at.trySend("PUT", path() + "?ephemeral=false", json(), patience);
     }
 
-    HttpAnswer cancel(ClusterNode at, Duration patience) {
+    HttpAnswer cancel(ShowsInstances at, Duration patience) {
         return at.trySend("DELETE", path() + "?ephemeral=false", "", patience);
     }
 
     /** Reads the entry with every change that was acknowledged before. */
-    public HttpAnswer readConsistently(ClusterNode at, Duration patience) {
-        return at.trySend("GET", path() + "?consistent=true", "", patience);
+    public HttpAnswer readConsistently(ShowsInstances at) {
+        return at.trySend("GET", path() + "?consistent=true", "", ShowsInstances.PATIENCE);
     }
 
     /** Writes this entry as soon as the node accepts it: without a leader, it refuses writes. */
-    public void awaitPut(ClusterNode at) {
-        Eventually.until(at + " takes " + this, () -> put(at, PATIENCE).isGood());
+    public void awaitPut(ShowsInstances at) {
+        Eventually.until(at + " takes " + this, () -> put(at).isGood());
     }
 
     /** Cancels the entry as soon as the node accepts that. */
-    public void awaitCancel(ClusterNode at) {
+    public void awaitCancel(ShowsInstances at) {
         Eventually.until(at + " cancels " + this, () -> List.of(200, 404)
-                .contains(cancel(at, PATIENCE).status()));
+                .contains(cancel(at, ShowsInstances.PATIENCE).status()));
+    }
+
+    /** Returns the entries that a node lists for Eureka clients; null if it does not answer reads now. */
+    public static @Nullable Map<String, LedgerEntry> shown(ShowsInstances node) {
+        JsonNode list = node.read("/eureka/apps");
+        Map<String, LedgerEntry> shown = new TreeMap<>();
+        for (JsonNode instance : list.findParents("instanceId")) {
+            if (instance.path("app").asText().equals(APP)) {
+                shown.put(instance.path("instanceId").asText(), read(instance));
+            }
+        }
+        return list.isMissingNode() ? null : shown;
+    }
+
+    /** Waits until all nodes have applied the same changes and list the same entries, and returns these. */
+    public static Map<String, LedgerEntry> awaitEqual(List<? extends ShowsInstances> nodes) {
+        Eventually.asserted(() -> {
+            assertThat(nodes.stream()
+                            .map(node -> node.read("/api/v1/raft").path("seq"))
+                            .distinct())
+                    .as("applied changes")
+                    .hasSize(1);
+            for (ShowsInstances node : nodes) {
+                assertThat(shown(node)).as("entries at " + node).isNotNull().isEqualTo(shown(nodes.get(0)));
+            }
+        });
+        return Objects.requireNonNull(shown(nodes.get(0)));
     }
 
     /**

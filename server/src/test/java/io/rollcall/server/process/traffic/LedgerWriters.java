@@ -2,8 +2,8 @@ package io.rollcall.server.process.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.ClusterNode;
-import io.rollcall.server.process.PersistentCluster;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Writers of persistent entries that record each answer: committed, unchanged or unknown. Each writer has its own
@@ -31,21 +31,21 @@ public final class LedgerWriters implements AutoCloseable {
     /** One change in this number is a cancel. */
     private static final int CANCEL_EACH = 9;
 
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final Duration PAUSE = Duration.ofMillis(30);
     /** Exceeds the response time of any node that can answer. */
     private static final Duration WITHIN = Duration.ofSeconds(6);
 
-    private final List<ClusterNode> nodes;
+    private final List<RollcallProcess> nodes;
     private final List<Writer> writers = new ArrayList<>();
     private final BackgroundTasks tasks;
-    private final List<Acknowledged> acknowledged = new CopyOnWriteArrayList<>();
+    private final AtomicInteger acknowledged = new AtomicInteger();
     private final List<HttpAnswer> refused = new CopyOnWriteArrayList<>();
     private final List<String> odd = new CopyOnWriteArrayList<>();
 
     private final boolean lateIsPossible;
 
-    /** Times of the request and of the answer for a committed change, by {@link System#nanoTime}. */
-    private record Acknowledged(long askedNanos, long saidNanos) {}
+    /** When the latest committed change was requested, by {@link System#nanoTime}. */
+    private final AtomicLong lastAskedNanos = new AtomicLong(System.nanoTime());
 
     /** Only its own task uses a writer until that task has ended. */
     private final class Writer {
@@ -69,7 +69,7 @@ public final class LedgerWriters implements AutoCloseable {
             number++;
             LedgerEntry entry = new LedgerEntry(name + "-" + number % ENTRIES_EACH, number);
             boolean cancel = number % CANCEL_EACH == 0;
-            ClusterNode node = nodes.get(at);
+            RollcallProcess node = nodes.get(at);
             long asked = System.nanoTime();
             HttpAnswer answer = cancel ? entry.cancel(node, WITHIN) : entry.put(node, WITHIN);
             Set<Integer> known = possible.getOrDefault(entry.id(), Set.of());
@@ -79,7 +79,8 @@ public final class LedgerWriters implements AutoCloseable {
                     known.clear();
                 }
                 known.add(value);
-                acknowledged.add(new Acknowledged(asked, System.nanoTime()));
+                acknowledged.incrementAndGet();
+                lastAskedNanos.set(asked);
                 return;
             }
             if (answer.status() == 503 || answer.status() == 507) {
@@ -94,7 +95,8 @@ public final class LedgerWriters implements AutoCloseable {
         }
     }
 
-    private LedgerWriters(int count, List<ClusterNode> nodes, boolean lateIsPossible, Map<String, LedgerEntry> shown) {
+    private LedgerWriters(
+            int count, List<RollcallProcess> nodes, boolean lateIsPossible, Map<String, LedgerEntry> shown) {
         this.nodes = List.copyOf(nodes);
         this.lateIsPossible = lateIsPossible;
         for (int i = 0; i < count; i++) {
@@ -105,22 +107,22 @@ public final class LedgerWriters implements AutoCloseable {
     }
 
     /** Creates writers that start at different nodes and continue at the next node that answers. */
-    public static LedgerWriters at(List<ClusterNode> nodes, int count) {
+    public static LedgerWriters at(List<RollcallProcess> nodes, int count) {
         return goingOn(nodes, count, Map.of());
     }
 
     /** Like {@link #at}, for entries that earlier writers have left in a known state. */
-    public static LedgerWriters goingOn(List<ClusterNode> nodes, int count, Map<String, LedgerEntry> shown) {
+    public static LedgerWriters goingOn(List<RollcallProcess> nodes, int count, Map<String, LedgerEntry> shown) {
         return new LedgerWriters(count, nodes, false, shown);
     }
 
     /** Like {@link #at}, for delayed links: a change can be applied long after its writer has given up. */
-    public static LedgerWriters overSlowLinks(List<ClusterNode> nodes, int count) {
+    public static LedgerWriters overSlowLinks(List<RollcallProcess> nodes, int count) {
         return new LedgerWriters(count, nodes, true, Map.of());
     }
 
     public int acknowledged() {
-        return acknowledged.size();
+        return acknowledged.get();
     }
 
     /** The answers with status 503 or 507. */
@@ -133,21 +135,10 @@ public final class LedgerWriters implements AutoCloseable {
         Eventually.until("writes go on", () -> acknowledged() >= before + count);
     }
 
-    /** Measures the time from a moment until the commit of a change that was requested after it. */
-    public Duration awaitNext(long sinceNanos) {
-        Long said = Awaitility.await("a write is committed")
-                .atMost(PersistentCluster.LONG)
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> firstAskedAfter(sinceNanos), first -> first != null);
-        return Duration.ofNanos(said - sinceNanos);
-    }
-
-    private @Nullable Long firstAskedAfter(long nanos) {
-        return acknowledged.stream()
-                .filter(one -> one.askedNanos - nanos >= 0)
-                .map(Acknowledged::saidNanos)
-                .findFirst()
-                .orElse(null);
+    /** Waits for the commit of a change that is requested from now on. */
+    public void awaitNext() {
+        long now = System.nanoTime();
+        Eventually.until("a new write is committed", () -> lastAskedNanos.get() - now > 0);
     }
 
     /** Starts no further requests, and waits for the running ones. */
@@ -156,8 +147,8 @@ public final class LedgerWriters implements AutoCloseable {
     }
 
     /** Checks that all nodes have exactly the acknowledged entries, apart from {@code others}. */
-    public void assertKept(PersistentCluster cluster, String... others) {
-        Map<String, LedgerEntry> shown = cluster.awaitEqual();
+    public void assertKept(ProcessCluster cluster, String... others) {
+        Map<String, LedgerEntry> shown = LedgerEntry.awaitEqual(cluster.nodes);
         shown.keySet().removeAll(List.of(others));
         assertThat(differences(shown)).as(cluster::output).isEmpty();
         assertThat(odd).as(cluster::output).isEmpty();
@@ -181,7 +172,7 @@ public final class LedgerWriters implements AutoCloseable {
                 unknown.remove(id);
             });
         }
-        unknown.forEach(id -> wrong.add(id + " was written by nobody"));
+        unknown.forEach(id -> wrong.add(id + " is the entry of no writer"));
         return wrong;
     }
 

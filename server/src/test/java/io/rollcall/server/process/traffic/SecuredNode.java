@@ -1,17 +1,11 @@
 package io.rollcall.server.process.traffic;
 
-import io.rollcall.testkit.HttpAnswer;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.Base64;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -20,7 +14,7 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * @param credentials {@code NAME:SECRET}; empty for an anonymous client
  */
-public record SecuredNode(String url, HttpClient client, String credentials) implements ShowsInstances {
+public record SecuredNode(String origin, HttpClient client, String credentials) implements ShowsInstances {
     /** Returns a client that trusts the nodes of {@code rollcall init}. */
     public static HttpClient trusting(Path clients) {
         try {
@@ -31,7 +25,6 @@ public record SecuredNode(String url, HttpClient client, String credentials) imp
             context.init(null, trust.getTrustManagers(), null);
             return HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(Duration.ofSeconds(2))
                     .sslContext(context)
                     .build();
         } catch (GeneralSecurityException | IOException unreadable) {
@@ -40,23 +33,7 @@ public record SecuredNode(String url, HttpClient client, String credentials) imp
     }
 
     @Override
-    public HttpAnswer send(String method, String path, byte[] body, String... headers) {
-        if (credentials.isEmpty()) {
-            return ShowsInstances.super.send(method, path, body, headers);
-        }
-        String[] all = Arrays.copyOf(headers, headers.length + 2);
-        all[headers.length] = "Authorization";
-        all[headers.length + 1] =
-                "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8));
-        return ShowsInstances.super.send(method, path, body, all);
-    }
-
-    @Override
-    public HttpAnswer trySend(String method, String path, String json, Duration patience) {
-        try {
-            return send(method, path, json, "Accept", "application/json", "Content-Type", "application/json");
-        } catch (UncheckedIOException lost) {
-            return new HttpAnswer("", new byte[0], Duration.ZERO);
-        }
+    public String url() {
+        return credentials.isEmpty() ? origin : origin.replace("://", "://" + credentials + "@");
     }
 }

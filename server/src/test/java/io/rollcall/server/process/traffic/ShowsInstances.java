@@ -9,14 +9,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A server that clients register with and whose list of instances a {@link Watch} checks. */
+/** A server that clients register with, and whose list of instances a {@link Watch} checks. */
 public interface ShowsInstances extends HttpTarget {
-    /** The time-out after which a client uses another server. */
-    Duration PATIENCE = Duration.ofSeconds(2);
+    /** The time-out of requests. It exceeds the response time of any server that runs. */
+    Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** Returns the server at a service URL. */
-    static ShowsInstances at(String serviceUrl) {
-        return new Site(serviceUrl.replace("/eureka/", ""));
+    /** Returns the server at a URL or service URL. */
+    static ShowsInstances at(String url) {
+        return new Site(url.replace("/eureka/", ""));
+    }
+
+    /**
+     * Returns the number of the current period in which clients can use this server. A period begins when the test has
+     * waited for the server, and ends when the test stops it. 0 between two periods, or if they are unknown.
+     */
+    default int turn() {
+        return 0;
     }
 
     /** Whether clients can rely on its list. */
@@ -41,6 +49,10 @@ public interface ShowsInstances extends HttpTarget {
         return list.isMissingNode()
                 ? Optional.empty()
                 : Optional.of(new TreeSet<>(list.findValuesAsText("instanceId")));
+    }
+
+    default boolean shows(String id) {
+        return instances().orElse(Set.of()).contains(id);
     }
 
     /** Returns an instance as the server shows it; a missing node if it does not. */

@@ -1,112 +1,220 @@
 package io.rollcall.server.process.traffic;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
- * Clients with the behaviour of Eureka's: each registers and renews at one server of its list, switches to the next
- * after a 5xx or without an answer, and registers again after a 404.
+ * Ephemeral clients that behave like Eureka's. Each renews at one server of its list, uses the next after a 5xx or
+ * without an answer, and registers again after a 404. Each unexpected or missing answer of a server that
+ * the test has not stopped is an error.
  */
 public final class Traffic implements AutoCloseable {
-    /** Time in which all clients start again with another list of servers. */
-    private static final Duration DEPLOYMENT = Duration.ofSeconds(2);
+    /** The time-out after which a client leaves a suspended server. */
+    private static final Duration FAILOVER = Duration.ofSeconds(2);
+
+    private static final Duration STEADY_LEASE = Duration.ofSeconds(20);
+    private static final Duration BETWEEN_VISITS = Duration.ofMillis(500);
+
+    /** Makes ids unique, because several tests may share servers. */
+    private static final AtomicInteger SERIAL = new AtomicInteger();
 
     private final BackgroundTasks tasks = new BackgroundTasks(16);
     private final List<Client> clients = new CopyOnWriteArrayList<>();
-    private final Set<String> ids = new ConcurrentSkipListSet<>();
+    private final List<String> errors = new CopyOnWriteArrayList<>();
+    private final Queue<Duration> renewals = new ConcurrentLinkedQueue<>();
     private final AtomicInteger registrations = new AtomicInteger();
     private final AtomicInteger moves = new AtomicInteger();
+    private volatile Duration failover = FAILOVER;
 
-    /** One client. Only its own task changes its state. */
     private final class Client {
-        private final FleetInstance instance;
-        private final List<? extends ShowsInstances> servers;
-        private final Runnable end;
-        private int current;
+        private final String id;
+        private FleetInstance instance;
+        private List<? extends ShowsInstances> servers;
+        private int at;
+        private volatile boolean isRegistered;
+        private final AtomicInteger rounds = new AtomicInteger();
 
-        Client(FleetInstance instance, List<? extends ShowsInstances> servers, int first, Duration delay) {
+        Client(FleetInstance instance, List<? extends ShowsInstances> servers, int at) {
+            this.id = instance.id();
             this.instance = instance;
             this.servers = servers;
-            this.current = first;
-            end = tasks.every(interval(instance), delay, this::act);
+            this.at = at;
         }
 
-        private void act() {
+        /** Returns whether a server has renewed or registered the instance. */
+        synchronized boolean act() {
             for (int tries = 0; tries < servers.size(); tries++) {
-                ShowsInstances server = servers.get(current);
-                int status = instance.renew(server);
-                if (status == 404) {
-                    status = instance.register(server);
-                    registrations.incrementAndGet();
-                }
-                if (status >= 200 && status < 300) {
-                    return;
+                if (isRegistered ? renew() : register()) {
+                    rounds.incrementAndGet();
+                    return true;
                 }
                 moves.incrementAndGet();
-                current = (current + 1) % servers.size();
+                at = (at + 1) % servers.size();
+            }
+            return false;
+        }
+
+        private boolean renew() {
+            HttpAnswer answer = ask("PUT", instance.renewal(), "");
+            if (answer.isGood()) {
+                renewals.add(answer.took());
+            }
+            return answer.isGood() || (answer.status() == 404 && register());
+        }
+
+        synchronized boolean register() {
+            boolean isAccepted =
+                    ask("POST", "/eureka/apps/FLEET", instance.json()).isGood();
+            if (isAccepted) {
+                isRegistered = true;
+                registrations.incrementAndGet();
+            }
+            return isAccepted;
+        }
+
+        private HttpAnswer ask(String method, String path, String body) {
+            ShowsInstances server = servers.get(at);
+            int turn = server.turn();
+            HttpAnswer answer = server.trySend(method, path, body, failover);
+            if (answer.status() == 0 && answer.took().compareTo(failover) >= 0 && isStill(turn, server)) {
+                // The server runs, but the machine is busy.
+                answer = server.trySend(method, path, body, ShowsInstances.PATIENCE);
+            }
+            boolean isRefusal = answer.status() / 100 == 4 && answer.status() != 404;
+            if (isRefusal || (!answer.isGood() && isStill(turn, server))) {
+                errors.add(method + " " + path + " at " + server + ": " + answer);
+            }
+            return answer;
+        }
+    }
+
+    private static boolean isStill(int turn, ShowsInstances server) {
+        return turn != 0 && turn == server.turn();
+    }
+
+    /** Registers clients that are spread over the servers. Each renews three times in a lease. */
+    public static Traffic of(int count, Duration lease, List<? extends ShowsInstances> servers) {
+        return new Traffic().add(count, unique(lease), lease.dividedBy(3), servers, servers.size());
+    }
+
+    /**
+     * Registers clients that renew every second, and waits until all servers list them. Visitors at each server also
+     * register, read, renew and cancel.
+     */
+    public static Traffic steady(int count, List<? extends ShowsInstances> servers) {
+        Traffic traffic =
+                new Traffic().add(count, unique(STEADY_LEASE), Duration.ofSeconds(1), servers, servers.size());
+        for (ShowsInstances server : servers) {
+            Eventually.until(
+                    server + " lists all clients",
+                    () -> server.instances().orElse(Set.of()).containsAll(traffic.ids()));
+            traffic.tasks.pausing(BETWEEN_VISITS, () -> traffic.visit(server));
+        }
+        return traffic;
+    }
+
+    /** Returns instances whose ids no other test uses. */
+    public static IntFunction<FleetInstance> unique(Duration lease) {
+        return unused -> FleetInstance.of("live-" + SERIAL.incrementAndGet(), lease);
+    }
+
+    /**
+     * Registers more clients, and starts to renew them.
+     *
+     * @param instance creates the instance of each client from its index
+     * @param first the clients begin at this number of servers, from the start of the list
+     */
+    public Traffic add(
+            int count,
+            IntFunction<FleetInstance> instance,
+            Duration interval,
+            List<? extends ShowsInstances> servers,
+            int first) {
+        for (int i = 0; i < count; i++) {
+            Client client = new Client(instance.apply(i), List.copyOf(servers), i % first);
+            if (!client.act()) {
+                Eventually.until("the registration of " + client.id, client::act);
+            }
+            clients.add(client);
+            // Spreads the renewals over the interval, as in a real fleet.
+            tasks.every(interval, interval.multipliedBy(i).dividedBy(count), client::act);
+        }
+        return this;
+    }
+
+    /** Lets the clients wait this long for a suspended server. */
+    public Traffic patient(Duration timeout) {
+        failover = timeout;
+        return this;
+    }
+
+    private void visit(ShowsInstances server) {
+        int turn = server.turn();
+        FleetInstance guest = FleetInstance.of("guest-" + SERIAL.incrementAndGet(), STEADY_LEASE);
+        record Step(String method, String path, String body, int expected) {}
+        for (Step step : List.of(
+                new Step("POST", "/eureka/apps/FLEET", guest.json(), 204),
+                new Step("GET", guest.path(), "", 200),
+                new Step("PUT", guest.renewal(), "", 200),
+                new Step("DELETE", guest.path(), "", 200),
+                new Step("GET", guest.path(), "", 404))) {
+            if (!isStill(turn, server)) {
+                return;
+            }
+            HttpAnswer answer = server.trySend(step.method, step.path, step.body, ShowsInstances.PATIENCE);
+            if (answer.status() != step.expected && isStill(turn, server)) {
+                errors.add(step.method + " " + step.path + " at " + server + ": " + answer);
             }
         }
     }
 
-    /**
-     * Starts the clients and waits until all are registered.
-     *
-     * @param instance creates the instance of each client from its index
-     * @param servers the servers that each client knows; at first the clients are spread over the first {@code running}
-     */
-    public Traffic(
-            int count, IntFunction<FleetInstance> instance, List<? extends ShowsInstances> servers, int running) {
-        for (int i = 0; i < count; i++) {
-            FleetInstance one = instance.apply(i);
-            // Spread the renewals over the interval, as in a real fleet.
-            begin(one, servers, i % running, interval(one).multipliedBy(i).dividedBy(count));
-        }
-        Eventually.until("all clients are registered", () -> registrations.get() >= count);
-    }
-
-    /** Starts clients that are spread over all servers. */
-    public static Traffic of(int count, Duration lease, List<? extends ShowsInstances> servers) {
-        return new Traffic(count, i -> FleetInstance.of("live-" + i, lease), servers, servers.size());
-    }
-
-    private static Duration interval(FleetInstance instance) {
-        return instance.lease().dividedBy(3);
-    }
-
-    private void begin(FleetInstance instance, List<? extends ShowsInstances> servers, int first, Duration delay) {
-        ids.add(instance.id());
-        clients.add(new Client(instance, servers, first, delay));
-    }
-
-    /** Adds a client that knows only these servers. */
-    public void add(FleetInstance instance, List<? extends ShowsInstances> servers) {
-        begin(instance, servers, 0, Duration.ZERO);
-    }
-
-    /** Starts all clients again with other servers, spread over the first two. Not thread-safe. */
+    /** Deploys all clients again with other servers, spread over the first two. */
     public void move(List<? extends ShowsInstances> servers) {
-        List<Client> before = List.copyOf(clients);
-        clients.clear();
-        for (int i = 0; i < before.size(); i++) {
-            Client old = before.get(i);
-            old.end.run();
-            begin(
-                    old.instance.changed("moved"),
-                    servers,
-                    i % Math.min(2, servers.size()),
-                    DEPLOYMENT.multipliedBy(i).dividedBy(before.size()));
+        for (int i = 0; i < clients.size(); i++) {
+            Client client = clients.get(i);
+            synchronized (client) {
+                client.servers = servers;
+                client.at = i % Math.min(2, servers.size());
+                client.instance = client.instance.changed("moved");
+                client.isRegistered = false;
+                client.act();
+            }
+        }
+    }
+
+    /** Registers a client again with other metadata, and returns whether its server accepted that. */
+    public boolean restate(int index) {
+        Client client = clients.get(index);
+        synchronized (client) {
+            client.instance = client.instance.changed("after " + client.instance.dirty());
+            return client.register();
+        }
+    }
+
+    /** Notes that all servers are down. They lose all ephemeral instances, so each client must register again. */
+    public void allIsForgotten() {
+        for (Client client : clients) {
+            synchronized (client) {
+                client.isRegistered = false;
+            }
         }
     }
 
     public Set<String> ids() {
-        return ids;
+        return new TreeSet<>(clients.stream().map(client -> client.id).toList());
     }
 
     /** Returns the number of registrations: one for each client at its start, and one after each 404. */
@@ -114,9 +222,30 @@ public final class Traffic implements AutoCloseable {
         return registrations.get();
     }
 
-    /** Returns how often a client switched to another server. */
+    /** Returns how often a client went on to another server. */
     public int moves() {
         return moves.get();
+    }
+
+    /** Waits for this number of further renewals, and returns their durations in ascending order. */
+    public List<Duration> nextRenewals(int count) {
+        renewals.clear();
+        Eventually.until(count + " renewals", () -> renewals.size() >= count);
+        return renewals.stream().limit(count).sorted().toList();
+    }
+
+    /** Waits until each client has renewed again, and fails with the output of the servers if there was an error. */
+    public void assertNoErrors(Supplier<String> output) {
+        List<Integer> before =
+                clients.stream().map(client -> client.rounds.get()).toList();
+        for (int i = 0; i < before.size(); i++) {
+            Client client = clients.get(i);
+            int rounds = before.get(i);
+            Eventually.until(client.id + " renews", () -> client.rounds.get() > rounds || !errors.isEmpty());
+        }
+        assertThat(errors)
+                .withFailMessage(() -> String.join("\n", errors) + "\n" + output.get())
+                .isEmpty();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rollcall.server.process.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.BackgroundTasks;
+import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  * every server that returns a list at all.
  */
 public final class Watch implements AutoCloseable {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
 
     private final Map<ShowsInstances, Set<String>> expected = new ConcurrentHashMap<>();
     private final boolean readyOnly;
@@ -89,11 +90,9 @@ public final class Watch implements AutoCloseable {
                 .isEmpty();
     }
 
-    /** Checks that more than this number of lists was compared for each server. */
-    public void assertLooks(int moreThan, Collection<? extends ShowsInstances> at) {
-        assertThat(at).allSatisfy(server -> assertThat(looks.getOrDefault(server, 0))
-                .as("looks at %s", server)
-                .isGreaterThan(moreThan));
+    /** Waits until more than this number of lists was compared for each server. */
+    public void awaitLooks(int moreThan, Collection<? extends ShowsInstances> at) {
+        at.forEach(server -> Eventually.until("lists of " + server, () -> looks.getOrDefault(server, 0) > moreThan));
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.rollcall.server.system.clients;
 
 import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.Wiretap;
-import java.net.URI;
-import java.time.Duration;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,7 +20,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @ExtendWith(ServerOfClass.class)
 public abstract class ClientContract {
     /** The server itself. Its requests are not recorded. */
-    public ServerProcess wire;
+    public ServerProcess server;
+
+    /** Its service URL. */
+    public HttpTarget wire;
 
     /** Records what the clients send, and the answers. */
     @AutoClose
@@ -31,16 +34,17 @@ public abstract class ClientContract {
 
     @BeforeAll
     static void bePatient() {
-        // Long, because the build machine may be busy. These tests do not measure speed.
-        Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
+
+        Awaitility.setDefaultTimeout(Eventually.PATIENCE);
     }
 
     @BeforeEach
     void reach(ServerProcess server) {
-        wire = server;
+        this.server = server;
+        wire = server.eureka();
         tap = new Wiretap(server);
-        int port = URI.create(server.serviceUrl()).getPort();
-        serviceUrl = server.serviceUrl().replace(":" + port + "/", ":" + tap.port() + "/");
+
+        serviceUrl = server.serviceUrl().replace(":" + server.port() + "/", ":" + tap.port() + "/");
         // A client with an empty list never requests a delta.
         InstanceShapes.register(wire, "SEED", "seed-1");
     }

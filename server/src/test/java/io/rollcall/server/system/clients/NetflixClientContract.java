@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.testkit.Eventually;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 abstract class NetflixClientContract extends ClientContract {
     NetflixClient start(String app, String instanceId) {
-        return NetflixClient.start(serviceUrl, app, instanceId, wire.setup().map(SecuredSetup::tls));
+        return NetflixClient.start(serviceUrl, app, instanceId, server.setup().map(SecuredSetup::tls));
     }
 
     @Test
@@ -22,7 +23,7 @@ abstract class NetflixClientContract extends ClientContract {
             await().until(() -> answered("PUT", "apps/CART/cart-1\\?.*", 200) >= 2);
             await().until(() -> client.statusOf("CART", "cart-1").equals("UP"));
             assertThat(client.discovery().getLastSuccessfulHeartbeatTimePeriod())
-                    .isBetween(0L, 5_000L);
+                    .isBetween(0L, Eventually.PATIENCE.toMillis());
         }
 
         wire.get("apps/CART/cart-1").expect(404);

@@ -26,7 +26,7 @@ abstract class RollcallClientContract extends ClientContract {
     private ClientSettings.Builder settings() {
         ClientSettings.Builder settings =
                 ClientSettings.builder().server(serviceUrl).refreshInterval(Duration.ofMillis(500));
-        wire.setup().ifPresent(setup -> settings.trust(setup.trusted()));
+        server.setup().ifPresent(setup -> settings.trust(setup.trusted()));
         return settings;
     }
 

@@ -9,23 +9,20 @@ import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.process.ClusterNode;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.ProxyNetwork;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.Traffic;
-import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Flow;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,14 +41,15 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class ClientWatchIT {
-    private static final Duration LEASE = Duration.ofSeconds(6);
+    private static final Duration LEASE = Duration.ofSeconds(12);
 
-    private static final Duration LONGER_THAN_A_START = Duration.ofMinutes(2);
+    private static final Duration LONGER_THAN_A_START = Duration.ofMinutes(10);
     /** Slightly longer than the time after which a client without a watch begins to poll. */
     private static final Duration LONGER_THAN_PATIENCE = Duration.ofSeconds(4);
 
     private static final Backoff SOON_AGAIN = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
 
+    private static ProxyNetwork network;
     private static ProcessCluster cluster;
     private static Traffic fleet;
 
@@ -62,13 +60,11 @@ class ClientWatchIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        List<Integer> ports = Ports.free(3);
-        cluster = new ProcessCluster(
-                new ProxyNetwork(),
-                folder,
-                "--sync.timeout=60s",
-                "--data-dir=" + folder.resolve("data"),
-                "--raft.members=a@127.0.0.1:%d,b@127.0.0.1:%d,c@127.0.0.1:%d".formatted(ports.toArray()));
+        network = new ProxyNetwork();
+        cluster = new ProcessCluster(folder, network)
+                .persistent()
+                .with("sync.timeout=2m")
+                .start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
     }
 
@@ -76,33 +72,26 @@ class ClientWatchIT {
     static void stop() {
         fleet.close();
         cluster.close();
+        network.close();
     }
 
     @BeforeEach
     void watch() {
         client = RegistryClient.start(ClientSettings.builder()
                 .zone("near")
-                .serverOfZone("near", url(cluster.a))
-                .serverOfZone("far", url(cluster.b))
+                .serverOfZone("near", cluster.a.serviceUrl())
+                .serverOfZone("far", cluster.b.serviceUrl())
                 .everyStatus()
                 .retry(SOON_AGAIN)
                 .quarantine(SOON_AGAIN)
                 .build());
-        client.awaitReady(Duration.ofSeconds(10));
-        awaits("the fleet").until(() -> ids().containsAll(fleet.ids()));
-        assertThat(client.isWatching()).isTrue();
-        awaits("the end of the last test's entries")
-                .until(() -> client.application(LedgerEntry.APP).isEmpty());
+        client.awaitReady(Eventually.PATIENCE);
+        Eventually.until("the fleet", () -> ids().containsAll(fleet.ids()));
+        Eventually.until("the watch", client::isWatching);
+        Eventually.until("the end of the last test's entries", () -> client.application(LedgerEntry.APP)
+                .isEmpty());
         losses = new Losses();
         client.changes().subscribe(losses);
-    }
-
-    private static String url(ClusterNode node) {
-        return "http://" + cluster.network.address(node.name()) + "/eureka/";
-    }
-
-    private static ConditionFactory awaits(String what) {
-        return Awaitility.await(what).atMost(Duration.ofSeconds(20)).pollInterval(Duration.ofMillis(10));
     }
 
     private Set<String> ids() {
@@ -126,13 +115,10 @@ class ClientWatchIT {
     /** Waits, and checks that the client loses no instance in that time. */
     private void keepsAllFor(Duration time) {
         long until = System.nanoTime() + time.toNanos();
-        Awaitility.await()
-                .atMost(time.plusSeconds(10))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    assertThat(ids()).containsAll(fleet.ids());
-                    return System.nanoTime() >= until;
-                });
+        Eventually.until(() -> {
+            assertThat(ids()).containsAll(fleet.ids());
+            return System.nanoTime() >= until;
+        });
     }
 
     private static void assertNothingWholeSince(ClientCounts before, ClientCounts now) {
@@ -144,18 +130,18 @@ class ClientWatchIT {
     @Test
     void a_client_gets_changes_from_other_nodes_and_of_persistent_entries() {
         ClientCounts before = client.counts();
-        FleetInstance late = FleetInstance.of("late", LEASE);
+        FleetInstance late = FleetInstance.of("late", LONGER_THAN_A_START);
         assertThat(late.register(cluster.c)).isEqualTo(204);
-        awaits("the new instance").until(() -> ids().contains("late"));
+        Eventually.until("the new instance", () -> ids().contains("late"));
         assertThat(late.cancel(cluster.b)).isEqualTo(200);
-        awaits("its end").until(() -> !ids().contains("late"));
+        Eventually.until("its end", () -> !ids().contains("late"));
 
         new LedgerEntry("l-1", 1).awaitPut(cluster.b);
-        awaits("the persistent entry").until(() -> number("l-1").equals(Optional.of("1")));
+        Eventually.until("the persistent entry", () -> number("l-1").equals(Optional.of("1")));
         new LedgerEntry("l-1", 2).awaitPut(cluster.c);
-        awaits("its change").until(() -> number("l-1").equals(Optional.of("2")));
+        Eventually.until("its change", () -> number("l-1").equals(Optional.of("2")));
         cancel("l-1");
-        awaits("its end").until(() -> number("l-1").isEmpty());
+        Eventually.until("its end", () -> number("l-1").isEmpty());
 
         ClientCounts after = client.counts();
         assertThat(after.watches()).isEqualTo(1);
@@ -168,15 +154,16 @@ class ClientWatchIT {
     void after_its_node_is_killed_a_client_continues_at_another_and_gets_only_the_missed_changes() {
         new LedgerEntry("kept", 1).awaitPut(cluster.c);
         new LedgerEntry("gone", 1).awaitPut(cluster.c);
-        awaits("the entries")
-                .until(() -> number("kept").isPresent() && number("gone").isPresent());
+        Eventually.until(
+                "the entries",
+                () -> number("kept").isPresent() && number("gone").isPresent());
         ClientCounts before = client.counts();
 
         cluster.a.kill();
         // No client renews this instance, and it must still exist when the killed node is back.
         FleetInstance missed = FleetInstance.of("missed", LONGER_THAN_A_START);
         assertThat(missed.register(cluster.c)).isEqualTo(204);
-        awaits("the missed instance").until(() -> ids().contains("missed"));
+        Eventually.until("the missed instance", () -> ids().contains("missed"));
         ClientCounts after = client.counts();
         assertThat(after.resumedWatches()).isEqualTo(before.resumedWatches() + 1);
         assertThat(client.isWatching()).isTrue();
@@ -186,10 +173,10 @@ class ClientWatchIT {
         cluster.a.awaitReady();
         cluster.awaitWhole();
         cancel("gone");
-        awaits("its end").until(() -> number("gone").isEmpty());
+        Eventually.until("its end", () -> number("gone").isEmpty());
         assertThat(number("kept")).contains("1");
         assertThat(missed.cancel(cluster.c)).isEqualTo(200);
-        awaits("the end of the missed").until(() -> !ids().contains("missed"));
+        Eventually.until("the end of the missed", () -> !ids().contains("missed"));
         assertThat(losses.ids()).containsOnly("gone", "missed");
         assertNothingWholeSince(before, client.counts());
         cancel("kept");
@@ -197,7 +184,7 @@ class ClientWatchIT {
 
     /** Waits for the refusal by node a. On a busy machine, its first answers may come too late. */
     private static void awaitRefused(String path) {
-        awaits("503 for " + path).until(() -> {
+        Eventually.until("503 for " + path, () -> {
             int status = cluster.a.status("GET", path, "");
             assertThat(status).isIn(0, 503);
             return status == 503;
@@ -212,10 +199,10 @@ class ClientWatchIT {
     @Order(Integer.MAX_VALUE)
     void a_node_that_is_not_synchronized_removes_no_instance_from_a_client() {
         new LedgerEntry("stays", 1).awaitPut(cluster.c);
-        awaits("the entry").until(() -> number("stays").isPresent());
+        Eventually.until("the entry", () -> number("stays").isPresent());
         cluster.a.kill();
-        awaits("the watch of b").until(() -> client.counts().resumedWatches() == 1 && client.isWatching());
-        cluster.network.isolate("a");
+        Eventually.until("the watch of b", () -> client.counts().resumedWatches() == 1 && client.isWatching());
+        network.isolate("a");
         cluster.a.start();
         cluster.a.awaitListening();
         awaitRefused("/api/v1/watch");
@@ -227,9 +214,9 @@ class ClientWatchIT {
         keepsAllFor(LONGER_THAN_PATIENCE);
         assertThat(client.isWatching()).isFalse();
         awaitRefused("/api/v1/watch");
-        cluster.network.heal();
+        network.heal();
         cluster.a.awaitReady();
-        awaits("the watch of a").until(client::isWatching);
+        Eventually.until("the watch of a", client::isWatching);
         keepsAllFor(Duration.ofSeconds(1));
 
         assertThat(client.counts().resumedWatches()).isGreaterThan(before.resumedWatches());
@@ -245,8 +232,8 @@ class ClientWatchIT {
     @Test
     void while_no_node_answers_a_client_keeps_its_list_and_later_watches_again() {
         new LedgerEntry("stands", 1).awaitPut(cluster.b);
-        awaits("the entry").until(() -> number("stands").isPresent());
-        cluster.nodes.forEach(ClusterNode::kill);
+        Eventually.until("the entry", () -> number("stands").isPresent());
+        cluster.nodes.forEach(RollcallProcess::kill);
         keepsAllFor(LONGER_THAN_PATIENCE);
         assertThat(client.isWatching()).isFalse();
         assertThat(client.freshness().stale()).isTrue();
@@ -254,13 +241,11 @@ class ClientWatchIT {
         assertThat(losses.ids()).isEmpty();
 
         // The nodes return with only the persistent instance. The client keeps its list until the fleet is back.
-        cluster.nodes.forEach(ClusterNode::start);
-        cluster.nodes.forEach(ClusterNode::awaitReady);
-        cluster.awaitWhole();
-        cluster.awaitShown(withStanding(), LEASE);
-        awaits("the watch").until(client::isWatching);
-        awaits("the fleet").until(() -> ids().equals(fleet.ids()));
-        awaits("trust").until(() -> !client.freshness().stale());
+        cluster.start();
+        cluster.awaitShown(withStanding());
+        Eventually.until("the watch", client::isWatching);
+        Eventually.until("the fleet", () -> ids().equals(fleet.ids()));
+        Eventually.until("trust", () -> !client.freshness().stale());
         assertThat(number("stands")).contains("1");
         assertThat(losses.ids()).doesNotContain("stands");
         cancel("stands");

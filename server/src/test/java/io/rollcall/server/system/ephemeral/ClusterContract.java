@@ -3,8 +3,8 @@ package io.rollcall.server.system.ephemeral;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ClusterNetwork;
-import io.rollcall.server.process.ClusterNode;
 import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,58 +27,91 @@ import org.junit.jupiter.api.io.TempDir;
  * Leases are short to keep the tests fast. With {@code -Drollcall.cluster.stop=60}, a node is suspended as long as in
  * a bad pause of a real machine.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClusterContract {
     private static final Duration LEASE = Duration.ofSeconds(6);
-    private static final Duration SOON = Duration.ofSeconds(2);
 
-    @AutoClose
+    private ClusterNetwork network;
     private ProcessCluster cluster;
 
-    @BeforeEach
+    /** Creates the network for the nodes of all tests. */
+    abstract ClusterNetwork network();
+
+    @BeforeAll
     void start(@TempDir Path folder) {
-        cluster = new ProcessCluster(network(), folder, "--shutdown.grace", "2s");
+        network = network();
+        cluster = new ProcessCluster(folder, network).with("shutdown.grace=2s").start();
     }
 
-    /** Creates a new network for the nodes of one test. */
-    abstract ClusterNetwork network();
+    @AfterAll
+    void stop() {
+        if (cluster != null) {
+            cluster.close();
+        }
+        if (network != null) {
+            network.close();
+        }
+    }
+
+    /** Leaves three nodes without instances for the next test. */
+    @AfterEach
+    void repair() {
+        network.heal();
+        for (RollcallProcess node : cluster.nodes) {
+            if (!node.process().isAlive()) {
+                node.start();
+            }
+            node.resume();
+            node.awaitReady();
+        }
+        cluster.awaitWhole();
+        cluster.a.instances().orElseThrow().forEach(id -> FleetInstance.of(id, LEASE)
+                .cancel(cluster.a));
+        cluster.awaitShown(Set.of());
+    }
+
+    private static String note(RollcallProcess node, FleetInstance instance) {
+        return node.instance(instance).at("/metadata/note").asText();
+    }
 
     @Test
     void a_change_at_one_node_reaches_the_others() {
         FleetInstance instance = FleetInstance.of("one", Duration.ofSeconds(90));
         assertThat(instance.register(cluster.a)).isEqualTo(204);
         assertThat(cluster.a.shows("one")).isTrue();
-        cluster.awaitShown(Set.of("one"), SOON);
+        cluster.awaitShown(Set.of("one"));
 
         FleetInstance changed = instance.changed("second");
         assertThat(changed.register(cluster.b)).isEqualTo(204);
-        Awaitility.await()
-                .atMost(SOON)
-                .until(() -> changed.renew(cluster.c) == 200
-                        && cluster.a.metadata(changed, "note").equals("second")
-                        && cluster.c.metadata(changed, "note").equals("second"));
+        Eventually.until(() -> changed.renew(cluster.c) == 200
+                && note(cluster.a, changed).equals("second")
+                && note(cluster.c, changed).equals("second"));
 
         assertThat(changed.cancel(cluster.c)).isEqualTo(200);
-        cluster.awaitShown(Set.of(), SOON);
+        cluster.awaitShown(Set.of());
     }
 
     @Test
     void clients_of_a_killed_node_continue_at_another_and_dead_instances_disappear_after_a_lease() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
             Set<String> all = new TreeSet<>(clients.ids());
-            clients.add(FleetInstance.of("knows-a-only", LEASE), List.of(cluster.a));
-            cluster.awaitShown(clients.ids(), LEASE);
-            List<ClusterNode> others = List.of(cluster.b, cluster.c);
+            clients.add(1, i -> FleetInstance.of("knows-a-only", LEASE), Duration.ofSeconds(1), List.of(cluster.a), 1);
+            cluster.awaitShown(clients.ids());
+            List<RollcallProcess> others = List.of(cluster.b, cluster.c);
             try (Watch watch = new Watch(others, all);
                     Watch lost = new Watch(others, Set.of("knows-a-only"))) {
+                long killed = System.nanoTime();
                 cluster.a.kill();
-                Eventually.pass(LEASE.dividedBy(2));
-                lost.assertNothingLost(cluster::output);
-                Eventually.pass(LEASE.multipliedBy(3));
 
+                Eventually.until(
+                        "the end of the dead instance", () -> !lost.losses().isEmpty());
+                assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
+                cluster.without(cluster.a).forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
+                Eventually.pass(LEASE);
+                watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
-                watch.assertLooks(50, others);
                 assertThat(clients.moves()).isGreaterThanOrEqualTo(10);
-                assertThat(lost.losses()).isNotEmpty();
+
                 assertThat(cluster.b.instances()).contains(all);
                 assertThat(cluster.c.instances()).contains(all);
             }
@@ -91,40 +124,46 @@ abstract class ClusterContract {
         Duration pause = configured > 0 ? Duration.ofSeconds(configured) : LEASE.plusSeconds(3);
         Duration lease = configured > 0 ? Duration.ofSeconds(configured * 2 / 3) : LEASE;
         try (Traffic clients = Traffic.of(30, lease, cluster.nodes)) {
-            cluster.awaitShown(clients.ids(), SOON);
+            cluster.awaitShown(clients.ids());
             try (Watch watch = new Watch(List.of(cluster.b, cluster.c), clients.ids())) {
                 cluster.a.pause();
                 Eventually.pass(pause);
                 try (Watch all = new Watch(cluster.nodes, clients.ids())) {
-                    cluster.a.goOn();
+                    cluster.a.resume();
                     Eventually.pass(lease.plusSeconds(3));
                     cluster.awaitWhole();
 
+                    all.awaitLooks(10, cluster.nodes);
                     all.assertNothingLost(cluster::output);
-                    all.assertLooks(10, cluster.nodes);
                 }
                 watch.assertNothingLost(cluster::output);
             }
-            cluster.awaitShown(clients.ids(), SOON);
+            cluster.awaitShown(clients.ids());
         }
     }
 
     @Test
     void a_restarted_node_is_ready_only_when_it_lists_all_instances() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
-            cluster.awaitShown(clients.ids(), SOON);
+            cluster.awaitShown(clients.ids());
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
                 cluster.a.kill();
-                Eventually.pass(Duration.ofSeconds(3));
+                Eventually.until("the clients leave node a", () -> clients.moves() >= 10);
                 cluster.a.start();
                 cluster.a.awaitReady();
                 cluster.awaitWhole();
                 Eventually.pass(LEASE.plusSeconds(3));
 
+                watch.awaitLooks(20, cluster.nodes);
                 watch.assertNothingLost(cluster::output);
-                watch.assertLooks(20, cluster.nodes);
             }
         }
+    }
+
+    private void awaitPartition() {
+        Eventually.until(
+                "node a reports the broken link",
+                () -> !cluster.a.cluster().at("/mesh/whole").asBoolean(true));
     }
 
     @Test
@@ -138,8 +177,8 @@ abstract class ClusterContract {
         }
         Set<String> expected =
                 new TreeSet<>(before.stream().map(FleetInstance::id).toList());
-        cluster.awaitShown(expected, SOON);
-        cluster.network.isolate("a");
+        cluster.awaitShown(expected);
+        network.isolate("a");
 
         FleetInstance left = FleetInstance.of("left", lease);
         FleetInstance right = FleetInstance.of("right", lease);
@@ -151,16 +190,17 @@ abstract class ClusterContract {
         FleetInstance newer = older.changed("by the right");
         assertThat(older.register(cluster.a)).isEqualTo(204);
         assertThat(newer.register(cluster.c)).isEqualTo(204);
-        Eventually.pass(Duration.ofSeconds(15));
+        awaitPartition();
+        // Longer than the time-out of the requests that carried these changes.
+        Eventually.pass(LEASE);
         assertThat(cluster.a.shows("right")).isFalse();
-        assertThat(cluster.a.cluster().at("/mesh/whole").asBoolean()).isFalse();
 
-        cluster.network.heal();
+        network.heal();
         expected.addAll(Set.of("left", "right"));
         expected.removeAll(Set.of("i-0", "i-1"));
-        cluster.awaitShown(expected, Duration.ofSeconds(30));
-        for (ClusterNode node : cluster.nodes) {
-            assertThat(node.metadata(newer, "note")).isEqualTo("by the right");
+        cluster.awaitShown(expected);
+        for (RollcallProcess node : cluster.nodes) {
+            assertThat(note(node, newer)).isEqualTo("by the right");
         }
         cluster.awaitEqualDigests();
         cluster.awaitWhole();
@@ -169,19 +209,19 @@ abstract class ClusterContract {
     @Test
     void a_link_that_drops_delays_and_resets_in_one_direction_loses_no_instance() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
-            cluster.awaitShown(clients.ids(), SOON);
+            cluster.awaitShown(clients.ids());
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
-                cluster.network.lose("a", "b");
+                network.lose("a", "b");
                 Eventually.pass(LEASE.plusSeconds(3));
-                assertThat(cluster.a.cluster().at("/mesh/whole").asBoolean()).isFalse();
-                cluster.network.heal();
-                cluster.network.delay(Duration.ofMillis(200));
-                cluster.network.reset();
+                awaitPartition();
+                network.heal();
+                network.delay(Duration.ofMillis(200));
+                network.reset();
                 Eventually.pass(LEASE.plusSeconds(3));
-                cluster.network.heal();
-                cluster.network.cut("b", "c");
+                network.heal();
+                network.cut("b", "c");
                 Eventually.pass(LEASE.plusSeconds(3));
-                cluster.network.heal();
+                network.heal();
                 cluster.awaitWhole();
 
                 watch.assertNothingLost(cluster::output);
@@ -192,22 +232,15 @@ abstract class ClusterContract {
     @Test
     void during_a_rolling_restart_no_ready_node_ever_lacks_one_of_200_live_clients() {
         try (Traffic clients = Traffic.of(200, LEASE, cluster.nodes)) {
-            cluster.awaitShown(clients.ids(), Duration.ofSeconds(5));
-            long start = System.nanoTime();
+            cluster.awaitShown(clients.ids());
+
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
-                for (ClusterNode node : cluster.nodes) {
-                    assertThat(node.stop()).isZero();
-                    node.start();
-                    node.awaitReady();
-                    cluster.awaitWhole();
-                }
+                cluster.roll();
                 Eventually.pass(LEASE.plusSeconds(3));
 
+                watch.awaitLooks(50, cluster.nodes);
                 watch.assertNothingLost(cluster::output);
-                watch.assertLooks(50, cluster.nodes);
             }
-            System.out.println("rolling restart: " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start) + " s, "
-                    + clients.moves() + " moves, " + clients.registrations() + " registrations of 200 clients");
             cluster.awaitEqualDigests();
         }
     }

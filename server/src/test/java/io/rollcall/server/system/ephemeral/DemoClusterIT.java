@@ -2,7 +2,7 @@ package io.rollcall.server.system.ephemeral;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.RollcallJar;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.TestProcess;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code rollcall demo --nodes 3}: three processes that start and end together. */
 @Tag("system")
 class DemoClusterIT {
-    private static final Duration SOON = Duration.ofSeconds(60);
+
     private static final Pattern NODE = Pattern.compile("node ([abc]) +pid (\\d+) +(http://localhost:\\d+/)");
 
     @TempDir
@@ -31,12 +31,12 @@ class DemoClusterIT {
 
     private final List<Long> pids = new ArrayList<>();
     private final List<String> pages = new ArrayList<>();
-    private TestProcess demo = TestProcess.java(List.of("-version"));
+    private TestProcess demo;
 
     @BeforeEach
     void start() {
         List<String> command = new ArrayList<>(List.of("-Djava.io.tmpdir=" + folder));
-        command.addAll(RollcallProcess.program());
+        command.addAll(RollcallJar.CURRENT.program());
         command.addAll(List.of("demo", "--nodes", "3"));
         demo = TestProcess.java(command);
         // The demo prints this when all nodes are ready, which takes minutes on a busy machine.
@@ -59,7 +59,7 @@ class DemoClusterIT {
     }
 
     private static String get(String uri) {
-        return HttpTarget.of(uri).trySend("GET", "", "", Duration.ofSeconds(5)).text();
+        return HttpTarget.of(uri).trySend("GET", "", "", Eventually.PATIENCE).text();
     }
 
     private List<Path> secrets() throws IOException {
@@ -86,7 +86,8 @@ class DemoClusterIT {
     void the_demo_reports_a_dead_node_and_the_others_run_until_the_demo_is_killed() {
         ProcessHandle.of(pids.get(1)).ifPresent(ProcessHandle::destroyForcibly);
 
-        demo.awaitLine(Pattern.compile("Node b .pid " + pids.get(1) + ". has ended with code 137"), SOON);
+        demo.awaitLine(
+                Pattern.compile("Node b .pid " + pids.get(1) + ". has ended with code 137"), Eventually.PATIENCE);
         assertThat(get(pages.get(0) + "health/live")).contains("UP");
         assertThat(get(pages.get(2) + "health/live")).contains("UP");
 

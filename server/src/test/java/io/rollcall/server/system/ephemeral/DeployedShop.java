@@ -7,11 +7,11 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
+import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -51,7 +51,7 @@ final class DeployedShop implements AutoCloseable {
                 ClientSettings.builder().instance(instance).withoutLookUp();
         servers.forEach(settings::server);
         client = RegistryClient.start(settings.build());
-        client.awaitReady(Duration.ofSeconds(10));
+        client.awaitReady(Eventually.PATIENCE);
     }
 
     InstanceKey key() {

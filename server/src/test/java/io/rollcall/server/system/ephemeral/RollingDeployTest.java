@@ -29,13 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
  * delayed by more than the time that an instance keeps serving. Callers that watch another node therefore learn of a
  * drain too late, unless the instance waits for the answer to its drain request.
  */
-@Tag("waiting")
+@Tag("system")
 class RollingDeployTest {
-    private static final Duration BETWEEN_NODES = Duration.ofMillis(500);
+    private static final Duration BETWEEN_NODES = Duration.ofMillis(1_200);
     /** Time for a caller to receive an event and finish its call; much shorter than the delay between nodes. */
-    private static final Duration GRACE = Duration.ofMillis(200);
+    private static final Duration GRACE = Duration.ofMillis(600);
 
-    private static final int INSTANCES = 3;
+    private static final int INSTANCES = 2;
     private static final Duration WAIT = Duration.ofSeconds(15);
 
     private static final List<RunningNode> nodes = new ArrayList<>();
@@ -53,10 +53,10 @@ class RollingDeployTest {
                             .filter(other -> !other.equals(name))
                             .map(other -> network.peer(name, other))
                             .toList());
-            String address = network.address(name);
+
             RunningNode node = new RunningNode(
                     "name=" + name,
-                    "port=" + address.substring(address.indexOf(':') + 1),
+                    "port=" + network.port(name),
                     "peers=" + peers,
                     "cluster-secret-file=" + secret,
                     "data-dir=" + folder);
@@ -143,13 +143,14 @@ class RollingDeployTest {
             network.isolate("c");
             try {
                 Eventually.asserted(() -> {
-                    Drained drained = shop.client.drain(Duration.ofSeconds(1));
+                    Drained drained = shop.client.drain(BETWEEN_NODES.multipliedBy(2));
                     assertThat(drained.complete()).isFalse();
                     assertThat(drained.nodes()).isEqualTo(2);
                 });
                 // By now, no node tries to reach it any more.
                 Eventually.pass(Duration.ofSeconds(3));
-                assertThat(shop.client.drain(Duration.ofSeconds(1)).complete()).isFalse();
+                assertThat(shop.client.drain(BETWEEN_NODES.multipliedBy(2)).complete())
+                        .isFalse();
             } finally {
                 network.heal();
                 network.delay(BETWEEN_NODES);

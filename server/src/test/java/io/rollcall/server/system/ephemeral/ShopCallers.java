@@ -42,7 +42,7 @@ final class ShopCallers implements AutoCloseable {
         private void call() {
             Optional<Instance> chosen = client.choose(app);
             if (chosen.isEmpty()) {
-                failures.add("nobody to call");
+                failures.add("no instance to call");
                 return;
             }
             Instance instance = chosen.get();
@@ -64,7 +64,7 @@ final class ShopCallers implements AutoCloseable {
             Caller caller = new Caller(
                     RegistryClient.start(ClientSettings.builder().server(server).build()));
             callers.add(caller);
-            caller.client.awaitReady(Duration.ofSeconds(10));
+            caller.client.awaitReady(Eventually.PATIENCE);
         }
         Eventually.until("all callers watch and know an instance", () -> callers.stream()
                 .allMatch(caller ->

@@ -1,9 +1,8 @@
 package io.rollcall.server.system.ephemeral;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.process.ClusterNode;
 import io.rollcall.server.process.ProcessCluster;
-import io.rollcall.server.process.ProxyNetwork;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.server.system.clients.spring.SpringClient;
 import io.rollcall.testkit.Eventually;
@@ -11,22 +10,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One of three nodes is suspended under Spring Cloud applications with default settings. They wait for its answer for
- * minutes before they use another node, and the other nodes must list all of them during that time. {@code
- * -Dsuspended.seconds=N} sets how long the node is suspended; below 100 s no default lease ends.
+ * One of three nodes is suspended under Spring Cloud applications with default time-outs. They wait for its answer for
+ * minutes before they use another node, and the other nodes must list all of them during that time. With {@code -Dlong},
+ * leases have their default length too.
  */
 @Tag("system")
 class SuspendedNodeIT {
-    private static final int SUSPENDED_SECONDS = Integer.getInteger("suspended.seconds", 300);
+    private static final int LEASE_SECONDS = Boolean.getBoolean("long") ? 90 : 6;
+    private static final int SUSPENDED_SECONDS = LEASE_SECONDS * 10 / 3;
     private static final int APPLICATIONS = 6;
 
     private static SpringClient application(int number, ProcessCluster cluster) {
@@ -34,11 +34,16 @@ class SuspendedNodeIT {
         List<String> serviceUrls = new ArrayList<>(
                 cluster.nodes.stream().map(node -> node.url() + "/eureka/").toList());
         Collections.rotate(serviceUrls, number);
-        return SpringClient.withDefaults(String.join(",", serviceUrls), "shop-" + number, List.of());
+        return SpringClient.withDefaults(
+                String.join(",", serviceUrls),
+                "shop-" + number,
+                List.of(
+                        "eureka.instance.lease-expiration-duration-in-seconds=" + LEASE_SECONDS,
+                        "eureka.instance.lease-renewal-interval-in-seconds=" + LEASE_SECONDS / 3));
     }
 
     /** Returns how many instances renew at a node. */
-    private static int homes(ClusterNode node, ClusterNode asked) {
+    private static int homes(RollcallProcess node, RollcallProcess asked) {
         for (JsonNode each : asked.cluster().path("nodes")) {
             if (each.path("name").asText().equals(node.name())) {
                 return each.path("homes").asInt();
@@ -50,27 +55,31 @@ class SuspendedNodeIT {
     @Test
     void no_application_of_a_suspended_node_is_missing_at_the_others(@TempDir Path folder) {
         List<SpringClient> applications = new ArrayList<>();
-        try (ProcessCluster cluster = new ProcessCluster(new ProxyNetwork(), folder, "--data-dir", folder.toString())) {
+        try (ProcessCluster cluster = new ProcessCluster(folder).start()) {
             Set<String> all = new TreeSet<>();
             for (int i = 0; i < APPLICATIONS; i++) {
                 applications.add(application(i, cluster));
                 all.add("shop-" + i + "-1");
             }
-            List<ClusterNode> others = List.of(cluster.b, cluster.c);
-            Awaitility.await("all applications are registered, some of them at the first node")
-                    .atMost(Duration.ofMinutes(2))
-                    .until(() -> homes(cluster.a, cluster.b) > 0
-                            && cluster.nodes.stream()
-                                            .mapToInt(node -> homes(node, cluster.b))
-                                            .sum()
-                                    == APPLICATIONS);
+
+            cluster.awaitShown(all);
+            Eventually.until(
+                    "all applications have a home",
+                    () -> cluster.nodes.stream()
+                                    .mapToInt(node -> homes(node, cluster.b))
+                                    .sum()
+                            == APPLICATIONS);
+            RollcallProcess busiest =
+                    Collections.max(cluster.nodes, Comparator.comparingInt(node -> homes(node, cluster.b)));
+            List<RollcallProcess> others = cluster.without(busiest);
+
             try (Watch watch = new Watch(others, all)) {
-                cluster.a.pause();
+                busiest.pause();
                 Eventually.pass(Duration.ofSeconds(SUSPENDED_SECONDS));
+                watch.awaitLooks(SUSPENDED_SECONDS, others);
                 watch.assertNothingLost(cluster::output);
-                watch.assertLooks(SUSPENDED_SECONDS, others);
-                cluster.a.goOn();
-                cluster.awaitShown(all, Duration.ofMinutes(1));
+                busiest.resume();
+                cluster.awaitShown(all);
                 watch.assertNothingLost(cluster::output);
             }
         } finally {

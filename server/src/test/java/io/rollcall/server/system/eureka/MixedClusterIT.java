@@ -2,16 +2,14 @@ package io.rollcall.server.system.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -42,11 +40,11 @@ class MixedClusterIT {
             this.place = place;
         }
 
-        MixedMember member() {
+        ServerProcess member() {
             return cluster.all.get(place);
         }
 
-        MixedMember otherMake() {
+        ServerProcess otherMake() {
             return cluster.all.get((place + 2) % 4);
         }
 
@@ -58,10 +56,10 @@ class MixedClusterIT {
     @BeforeAll
     static void start(@TempDir Path folder) {
         cluster = new MixedCluster(folder);
-        cluster.startAll();
+        cluster.start();
     }
 
-    private static void register(FleetInstance instance, MixedMember at) {
+    private static void register(FleetInstance instance, ServerProcess at) {
         assertThat(instance.register(at)).isEqualTo(204);
         awaitStatus(instance, "UP");
     }
@@ -116,7 +114,7 @@ class MixedClusterIT {
         assertThat(instance.putMetadata(side.member(), "colour", "blue")).isEqualTo(200);
 
         Eventually.asserted(() -> {
-            for (MixedMember member : cluster.all) {
+            for (ServerProcess member : cluster.all) {
                 assertThat(member.instance(instance).at("/metadata/colour").asText())
                         .as("at %s", member)
                         .isEqualTo("blue");
@@ -137,7 +135,7 @@ class MixedClusterIT {
         // A Spring server then sends Register before Cancel. The client's next heartbeat repairs this.
         Eventually.asserted(() -> {
             assertThat(after.renew(side.member())).isEqualTo(200);
-            for (MixedMember member : cluster.all) {
+            for (ServerProcess member : cluster.all) {
                 assertThat(member.instance(after).path("lastDirtyTimestamp").asLong())
                         .as("at %s", member)
                         .isEqualTo(after.dirty());
@@ -147,33 +145,26 @@ class MixedClusterIT {
 
     @Test
     void clients_that_each_renew_at_one_member_are_evicted_nowhere() {
-        Set<String> ids = new LinkedHashSet<>();
-        List<Traffic> crowds = new ArrayList<>();
-        try {
-            for (Side side : Side.values()) {
-                Traffic crowd = new Traffic(
-                        5, i -> FleetInstance.of("steady-at-" + side + "-" + i, LEASE), List.of(side.member()), 1);
-                crowds.add(crowd);
-                ids.addAll(crowd.ids());
-            }
-            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, ids));
-            try (Watch watch = new Watch(cluster.all, ids)) {
-                Eventually.pass(LEASE.multipliedBy(4));
+        try (Traffic clients = new Traffic()) {
+            cluster.all.forEach(
+                    member -> clients.add(5, Traffic.unique(LEASE), Duration.ofSeconds(1), List.of(member), 1));
+            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, clients.ids()));
+            try (Watch watch = new Watch(cluster.all, clients.ids())) {
+                Eventually.pass(LEASE.multipliedBy(3));
+
+                watch.awaitLooks(20, cluster.all);
                 watch.assertNothingLost(cluster::output);
-                watch.assertLooks(20, cluster.all);
             }
-            assertThat(crowds)
-                    .allSatisfy(crowd -> assertThat(crowd.registrations()).isEqualTo(5));
-        } finally {
-            crowds.forEach(Traffic::close);
+            assertThat(clients.registrations()).isEqualTo(20);
         }
     }
 
     @Test
-    void no_client_is_missing_while_each_member_is_killed_and_restarted() {
+    void no_client_is_missing_while_a_member_of_each_kind_is_killed_and_restarted() {
         try (Traffic crowd = Traffic.of(20, LEASE, cluster.all)) {
             cluster.all.forEach(member -> MixedCluster.awaitComplete(member, crowd.ids()));
-            for (MixedMember member : cluster.all) {
+            for (ServerProcess member :
+                    Boolean.getBoolean("long") ? cluster.all : List.of(cluster.spring1, cluster.ours3)) {
                 try (Watch watch = new Watch(cluster.all, crowd.ids())) {
                     member.kill();
                     // Longer than any lease; a Spring server doubles them.

@@ -2,11 +2,12 @@ package io.rollcall.server.system.eureka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.server.system.clients.spring.SpringClient;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,23 +30,28 @@ class MixedMigrationIT {
     private static final Duration LONG_ENOUGH = LEASE.multipliedBy(2).plusSeconds(3);
 
     /** Starts an application that tries the members in this order. */
-    private static SpringClient application(String name, MixedMember... members) {
+    private static SpringClient application(String name, ServerProcess... members) {
         return SpringClient.start(
-                List.of(members).stream().map(MixedMember::serviceUrl).collect(Collectors.joining(",")),
+                List.of(members).stream().map(ServerProcess::serviceUrl).collect(Collectors.joining(",")),
                 name,
                 SpringClient.Transport.REST_TEMPLATE);
     }
 
     @Test
     void no_client_is_missing_during_a_migration_and_its_reversal(@TempDir Path folder) {
+        // MigrationGuideIT takes the same steps, without Spring applications.
+        Needs.longRun();
         try (MixedCluster cluster = new MixedCluster(folder)) {
-            MixedMember old1 = cluster.spring1;
-            MixedMember old2 = cluster.spring2;
-            MixedMember new3 = cluster.ours3;
-            MixedMember new4 = cluster.ours4;
+            ServerProcess old1 = cluster.spring1;
+            ServerProcess old2 = cluster.spring2;
+            ServerProcess new3 = cluster.ours3;
+            ServerProcess new4 = cluster.ours4;
             old1.start();
             old2.start();
-            try (Traffic crowd = new Traffic(CLIENTS, i -> FleetInstance.of("live-" + i, LEASE), cluster.all, 2);
+            old1.awaitReady();
+            old2.awaitReady();
+            try (Traffic crowd =
+                            new Traffic().add(CLIENTS, Traffic.unique(LEASE), Duration.ofSeconds(2), cluster.all, 2);
                     SpringClient orders = application("orders", old1, old2, new3, new4);
                     SpringClient stock = application("stock", old2, old1, new4, new3)) {
                 Set<String> ids = new TreeSet<>(crowd.ids());
@@ -68,7 +74,7 @@ class MixedMigrationIT {
                     step.stopped(new4);
                 }
                 assertThat(crowd.registrations())
-                        .as("registrations: one each, and none again since nobody was told 404")
+                        .as("registrations: one for each client, because no renewal got 404")
                         .isEqualTo(CLIENTS);
             }
         }
@@ -76,14 +82,14 @@ class MixedMigrationIT {
 
     /** One step of the migration, with the checks after it. */
     private record Step(MixedCluster cluster, Watch watch, Set<String> ids, SpringClient orders, SpringClient stock) {
-        void started(MixedMember member) {
+        void started(ServerProcess member) {
             member.start();
             MixedCluster.awaitComplete(member, ids);
             settled("after the start of " + member);
-            watch.assertLooks(0, List.of(member));
+            watch.awaitLooks(0, List.of(member));
         }
 
-        void stopped(MixedMember member) {
+        void stopped(ServerProcess member) {
             member.stop();
             settled("after the end of " + member);
         }

@@ -6,6 +6,7 @@ import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.SpringEurekaServer;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,19 +24,25 @@ class SecuredEurekaPeerIT {
                 SecuredSetup.addName("eureka-1", "eureka", setup.nodeFolder().resolve("access"));
         // The server ignores a peer with its own host name.
         int port = Ports.freeAt("127.0.0.2");
-        try (RollcallProcess node = RollcallProcess.start(setup, "eureka-peers=http://127.0.0.2:" + port + "/eureka/");
-                ServerProcess eureka = SpringEurekaServer.startAt(
+        RollcallProcess node = setup.node().with("eureka-peers=http://127.0.0.2:" + port + "/eureka/");
+        try (node;
+                ServerProcess eureka = new SpringEurekaServer(
+                        "eureka",
                         "127.0.0.2",
                         port,
-                        List.of(setup.serviceUrl(credentials)),
-                        "-Djavax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
-                        "-Djavax.net.ssl.trustStorePassword=rollcall")) {
-            changesReach(eureka, node, "FROM-EUREKA");
-            changesReach(node, eureka, "FROM-NODE");
+                        List.of("https://" + credentials + "@" + node.address() + "/eureka/"),
+                        "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
+                        "javax.net.ssl.trustStorePassword=rollcall")) {
+            node.started();
+            eureka.start();
+            eureka.awaitReady();
+
+            changesReach(eureka.eureka(), node.eureka(), "FROM-EUREKA");
+            changesReach(node.eureka(), eureka.eureka(), "FROM-NODE");
         }
     }
 
-    private static void changesReach(ServerProcess changed, ServerProcess other, String app) {
+    private static void changesReach(HttpTarget changed, HttpTarget other, String app) {
         String path = "apps/" + app + "/i-1";
         Eventually.until("replication of " + app, () -> {
             InstanceShapes.register(changed, app, "i-1");

@@ -3,8 +3,8 @@ package io.rollcall.server.system.persistent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.process.ClusterNode;
-import io.rollcall.server.process.PersistentCluster;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.JsonText;
@@ -20,8 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The logs of three nodes that start, restart one after the other, replace a member and stop. They have no error and no
- * stack trace, and each warning says what to do: a busy machine causes some. {@code mvn verify -pl server -am
- * -Ppersistent}.
+ * stack trace, and each warning says what to do: a busy machine causes some.
  */
 @Tag("system")
 class NodeLogsIT {
@@ -41,13 +40,15 @@ class NodeLogsIT {
     @Test
     void regular_operation_logs_nothing_that_alarms_without_need() throws IOException {
         Path settings = Files.writeString(folder.resolve("rollcall.yaml"), "log.format: text\n");
-        try (PersistentCluster cluster = PersistentCluster.started(folder, "--config", settings.toString())) {
-            new LedgerEntry("entry", 1).awaitPut(cluster.node("a"));
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                .persistent()
+                .with("config=" + settings)
+                .start()) {
+            new LedgerEntry("entry", 1).awaitPut(cluster.a);
             Files.writeString(settings, "log.format: json\n");
-            for (ClusterNode node : cluster.nodes) {
+            for (RollcallProcess node : cluster.nodes) {
                 stop(node);
-                node.start();
-                node.awaitReady();
+                node.started();
             }
             assertThat(lines).hasSizeGreaterThan(10).allSatisfy(NodeLogsIT::assertCalmText);
 
@@ -58,21 +59,21 @@ class NodeLogsIT {
         }
     }
 
-    private void replaceMember(PersistentCluster cluster) {
-        ClusterNode a = cluster.node("a");
-        ClusterNode c = cluster.node("c");
-        a.operate("remove", "c");
+    private void replaceMember(ProcessCluster cluster) {
+        RollcallProcess a = cluster.a;
+        RollcallProcess c = cluster.c;
+        a.operate("remove c");
         stop(c);
-        ClusterNode d = cluster.replace(c, "d");
+        RollcallProcess d = cluster.replace(c, "d");
         d.start();
         d.awaitListening();
         Eventually.until(() -> d.raft().path("state").asText().equals("JOINING"));
-        a.operate("add", cluster.member("d"));
+        a.operate("add " + cluster.members().member("d"));
         d.awaitReady();
     }
 
     /** Stops a node, and keeps what it printed since its start. */
-    private void stop(ClusterNode node) {
+    private void stop(RollcallProcess node) {
         assertThat(node.stop()).as(node::output).isZero();
         node.output().lines().filter(line -> !OTHERS.matcher(line).matches()).forEach(lines::add);
     }

@@ -1,77 +1,65 @@
 package io.rollcall.server.system.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rollcall.server.process.ClusterNode;
-import io.rollcall.server.process.PersistentCluster;
-import io.rollcall.server.process.traffic.EphemeralTraffic;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
+import io.rollcall.server.process.traffic.ShowsInstances;
+import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
-import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The disk of the log is full or read-only. Persistent writes report this, and everything else continues. {@code mvn
- * verify -pl server -am -Ppersistent}, as root.
+ * The disk of the log is full or read-only. Persistent writes report this, and everything else continues.
  */
 @Tag("system")
 class PersistentDiskIT {
     private static final int CLIENTS = 30;
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final LedgerEntry FIRST = new LedgerEntry("first", 1);
 
     @TempDir
     Path folder = Path.of(".");
 
-    @BeforeEach
-    void requireDisk() {
-        Optional<String> missing = SmallDisk.missing(folder);
-        missing.ifPresent(why -> System.out.println("PersistentDiskIT is skipped: " + why));
-        assumeTrue(missing.isEmpty(), "no small disk");
-    }
-
     @Test
     void on_a_nearly_full_disk_only_persistent_writes_are_refused() {
         Path data = folder.resolve("data");
         try (SmallDisk disk = new SmallDisk(data, 96);
-                PersistentCluster cluster = PersistentCluster.started(
-                        folder, "--raft.least-disk-mib", "24", "--raft.snapshot-entries", "100");
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS)) {
-            ClusterNode a = cluster.node("a");
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("raft.least-disk-mib=24", "raft.snapshot-entries=100")
+                        .start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
+            RollcallProcess a = cluster.a;
             FIRST.awaitPut(a);
             disk.fill(16L << 20);
-            for (ClusterNode node : cluster.nodes) {
+            for (RollcallProcess node : cluster.nodes) {
                 Eventually.until(
-                        node + " is told that there is no room",
-                        () -> new LedgerEntry("more", 1).put(node, PATIENCE).status() == 507);
-                HttpAnswer refused = new LedgerEntry("more", 2).put(node, PATIENCE);
+                        node + " answers 507",
+                        () -> new LedgerEntry("more", 1).put(node).status() == 507);
+                HttpAnswer refused = new LedgerEntry("more", 2).put(node);
                 assertThat(refused.detail()).contains("nearly full");
                 // The answer may have come from the leader. Each node checks its own disk once a second.
                 Eventually.until(
                         node + " sees it itself",
                         () -> node.raft().at("/disk/nearlyFull").asBoolean());
-                FIRST.readConsistently(node, PATIENCE).expect(200);
-                assertThat(PersistentCluster.shown(node)).containsEntry("first", FIRST);
+                FIRST.readConsistently(node).expect(200);
+                assertThat(LedgerEntry.shown(node)).containsEntry("first", FIRST);
                 assertThat(node.isReady()).isTrue();
             }
             traffic.assertNoErrors(cluster::output);
 
             disk.clear();
             cluster.nodes.forEach(node -> new LedgerEntry("after", 1).awaitPut(node));
-            assertThat(cluster.awaitEqual()).containsEntry("first", FIRST);
-            System.out.println("nearly full: " + traffic.renewals());
+            assertThat(LedgerEntry.awaitEqual(cluster.nodes)).containsEntry("first", FIRST);
         }
     }
 
@@ -79,8 +67,11 @@ class PersistentDiskIT {
     void after_a_full_disk_is_cleared_writes_succeed_again() {
         Path data = folder.resolve("data");
         try (SmallDisk disk = new SmallDisk(data, 96);
-                PersistentCluster cluster = PersistentCluster.started(folder, "--raft.least-disk-mib", "0");
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS)) {
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("raft.least-disk-mib=0")
+                        .start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
             LedgerWriters writers = LedgerWriters.at(cluster.nodes, 2);
             writers.awaitMore(20);
             // The free space is not monitored in this test, so the engine itself meets the full disk.
@@ -88,17 +79,16 @@ class PersistentDiskIT {
             LedgerEntry large = new LedgerEntry("large", 1);
             String body = large.json("x".repeat(200_000));
             Eventually.until("the disk is full", () -> {
-                for (ClusterNode node : cluster.nodes) {
-                    node.trySend("PUT", large.path() + "?ephemeral=false", body, PATIENCE);
+                for (RollcallProcess node : cluster.nodes) {
+                    node.trySend("PUT", large.path() + "?ephemeral=false", body, ShowsInstances.PATIENCE);
                 }
-                return cluster.nodes.stream()
-                        .noneMatch(node -> FIRST.put(node, PATIENCE).isGood());
+                return cluster.nodes.stream().noneMatch(node -> FIRST.put(node).isGood());
             });
-            for (ClusterNode node : cluster.nodes) {
-                HttpAnswer refused = new LedgerEntry("more", 1).put(node, PATIENCE);
+            for (RollcallProcess node : cluster.nodes) {
+                HttpAnswer refused = new LedgerEntry("more", 1).put(node);
                 assertThat(refused.status()).as(refused::toString).isIn(503, 507);
                 assertThat(refused.detail()).isNotBlank();
-                assertThat(PersistentCluster.shown(node)).isNotEmpty();
+                assertThat(LedgerEntry.shown(node)).isNotEmpty();
             }
             traffic.assertNoErrors(cluster::output);
 
@@ -116,12 +106,14 @@ class PersistentDiskIT {
     void a_member_with_a_read_only_directory_runs_and_reports_the_reason() {
         Path own = folder.resolve("data").resolve("c");
         try (SmallDisk disk = new SmallDisk(own, 64);
-                PersistentCluster cluster =
-                        PersistentCluster.started(folder, "--raft.least-disk-mib", "8", "--sync.timeout", "2s")) {
-            ClusterNode a = cluster.node("a");
-            ClusterNode c = cluster.node("c");
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("raft.least-disk-mib=8", "sync.timeout=2s")
+                        .start()) {
+            RollcallProcess a = cluster.a;
+            RollcallProcess c = cluster.c;
             FIRST.awaitPut(c);
-            Map<String, LedgerEntry> before = cluster.awaitEqual();
+            Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
             assertThat(c.stop()).isZero();
             disk.remount("ro");
             c.start();
@@ -131,24 +123,24 @@ class PersistentDiskIT {
                         .contains("cannot write to the data directory", "Read-only file system");
                 assertThat(c.status("GET", "/eureka/apps", "")).isEqualTo(200);
             });
-            HttpAnswer refused = new LedgerEntry("more", 1).put(c, PATIENCE);
+            HttpAnswer refused = new LedgerEntry("more", 1).put(c);
             assertThat(refused.status()).as(refused::toString).isEqualTo(503);
             assertThat(refused.detail()).contains("cannot write to the data directory", "Read-only file system");
-            assertThat(PersistentCluster.shown(c)).as("the entries can be read").isEqualTo(before);
+            assertThat(LedgerEntry.shown(c)).as("the entries can be read").isEqualTo(before);
             FleetInstance ephemeral = FleetInstance.of("eph", Duration.ofSeconds(90));
             assertThat(ephemeral.register(c)).isEqualTo(204);
             assertThat(ephemeral.renew(c)).isEqualTo(200);
             assertThat(c.shows("eph")).isTrue();
             new LedgerEntry("more", 2).awaitPut(a);
             // The node is not ready: the other nodes have entries that it lacks.
-            HttpAnswer ready = c.trySend("GET", "/health/ready", "", PATIENCE);
+            HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE);
             ready.expect(503);
             assertThat(ready.detail()).contains("cannot write to the data directory", "Read-only file system");
 
             disk.remount("rw");
             c.awaitReady();
             new LedgerEntry("more", 3).awaitPut(c);
-            assertThat(cluster.awaitEqual())
+            assertThat(LedgerEntry.awaitEqual(cluster.nodes))
                     .containsAllEntriesOf(before)
                     .containsEntry("more", new LedgerEntry("more", 3));
         }
@@ -156,25 +148,14 @@ class PersistentDiskIT {
 
     @Test
     void a_single_node_with_a_read_only_directory_still_serves_ephemeral_instances() {
-        int port = Ports.free();
         try (SmallDisk disk = new SmallDisk(folder.resolve("data"), 64);
-                ClusterNode node = new ClusterNode(
-                        "alone",
-                        "127.0.0.1:" + port,
-                        List.of(),
-                        List.of(
-                                "--port",
-                                String.valueOf(port),
-                                "--data-dir",
-                                disk.path().toString(),
-                                "--raft.least-disk-mib",
-                                "8"))) {
+                RollcallProcess node =
+                        new RollcallProcess("data-dir=" + folder.resolve("data"), "raft.least-disk-mib=8")) {
             disk.remount("ro");
-            node.start();
-            node.awaitReady();
+            node.started();
             FleetInstance ephemeral = FleetInstance.of("eph", Duration.ofSeconds(90));
             assertThat(ephemeral.register(node)).isEqualTo(204);
-            HttpAnswer refused = FIRST.put(node, PATIENCE);
+            HttpAnswer refused = FIRST.put(node);
             assertThat(refused.status()).as(refused::toString).isEqualTo(503);
             assertThat(refused.detail()).contains("Read-only file system");
             assertThat(node.raft().path("why").asText()).contains("Read-only file system");
@@ -183,7 +164,7 @@ class PersistentDiskIT {
 
             disk.remount("rw");
             FIRST.awaitPut(node);
-            assertThat(PersistentCluster.shown(node)).containsExactly(Map.entry("first", FIRST));
+            assertThat(LedgerEntry.shown(node)).containsExactly(Map.entry("first", FIRST));
         }
     }
 }

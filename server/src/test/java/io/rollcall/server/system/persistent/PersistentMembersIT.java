@@ -2,17 +2,17 @@ package io.rollcall.server.system.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.ClusterNode;
-import io.rollcall.server.process.PersistentCluster;
-import io.rollcall.server.process.traffic.EphemeralTraffic;
+import io.rollcall.server.process.ClusterNetwork;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
+import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,21 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Members are replaced, lose their data, move, and authenticate by certificates. The tests use the operators' commands
- * while clients write. {@code mvn verify -pl server -am -Ppersistent}.
+ * while clients write.
  */
 @Tag("system")
 class PersistentMembersIT {
     private static final int CLIENTS = 30;
-    private static final Duration LONG = PersistentCluster.LONG;
 
     @TempDir
     Path folder = Path.of(".");
 
-    private static String state(ClusterNode node) {
+    private static String state(RollcallProcess node) {
         return node.raft().path("state").asText();
     }
 
-    private static Set<String> members(ClusterNode node) {
+    private static Set<String> members(RollcallProcess node) {
         Set<String> names = new TreeSet<>();
         node.raft()
                 .path("members")
@@ -49,9 +48,9 @@ class PersistentMembersIT {
         return names;
     }
 
-    private static void awaitMembers(List<ClusterNode> nodes, String... names) {
+    private static void awaitMembers(List<RollcallProcess> nodes, String... names) {
         Eventually.asserted(() -> {
-            for (ClusterNode node : nodes) {
+            for (RollcallProcess node : nodes) {
                 assertThat(members(node)).as("members, by " + node).containsExactlyInAnyOrder(names);
             }
         });
@@ -67,28 +66,30 @@ class PersistentMembersIT {
 
     @Test
     void a_member_can_be_replaced_and_one_that_lost_its_data_recovers_while_clients_write() throws IOException {
-        try (PersistentCluster cluster = PersistentCluster.started(folder, "--raft.snapshot-entries", "100");
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS)) {
-            ClusterNode a = cluster.node("a");
-            ClusterNode b = cluster.node("b");
-            ClusterNode c = cluster.node("c");
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("raft.snapshot-entries=100")
+                        .start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
+            RollcallProcess a = cluster.a;
+            RollcallProcess b = cluster.b;
+            RollcallProcess c = cluster.c;
             try (LedgerWriters writers = LedgerWriters.at(List.of(a, b), 4)) {
-                writers.awaitMore(300);
+                writers.awaitMore(250);
                 assertThat(a.operate("snapshot")).contains("seq");
                 assertThat(b.operate("snapshot")).contains("seq");
 
-                assertThat(a.operate("remove", "c")).contains("\"a\"", "\"b\"").doesNotContain("\"c\"");
+                assertThat(a.operate("remove c")).contains("\"a\"", "\"b\"").doesNotContain("\"c\"");
                 awaitMembers(List.of(a, b), "a", "b");
                 assertThat(c.stop()).isZero();
                 writers.awaitMore(30);
-                ClusterNode d = cluster.replace(c, "d");
+                RollcallProcess d = cluster.replace(c, "d");
                 d.start();
                 d.awaitListening();
                 Eventually.until(() -> state(d).equals("JOINING"));
                 assertThat(d.raft().path("why").asText()).contains("rollcall raft add");
-                long asked = System.nanoTime();
-                assertThat(b.operate("add", cluster.member("d"))).contains("\"d\"");
-                System.out.println("rollcall raft add: " + (System.nanoTime() - asked) / 1_000_000 + " ms");
+
+                assertThat(b.operate("add " + cluster.members().member("d"))).contains("\"d\"");
                 d.awaitReady();
                 Eventually.until(() -> state(d).equals("RUNNING"));
                 assertThat(d.raft().path("snapshotIndex").asLong())
@@ -100,26 +101,23 @@ class PersistentMembersIT {
                 // The new member counts for the quorum, so one of the others may stop.
                 assertThat(a.stop()).isZero();
                 new LedgerEntry("at-d", 2).awaitPut(d);
-                a.start();
-                a.awaitReady();
+                a.started();
                 assertThat(b.stop()).isZero();
                 new LedgerEntry("at-d", 3).awaitPut(d);
-                b.start();
-                b.awaitReady();
+                b.started();
 
                 assertThat(d.stop()).isZero();
-                deleteAll(cluster.directory(d));
+                deleteAll(folder.resolve("data/d"));
                 writers.awaitMore(30);
                 d.start();
-                long started = System.nanoTime();
+
                 d.awaitReady();
                 Eventually.until("d is a member again", () -> state(d).equals("RUNNING"));
-                System.out.println("wiped and back: " + (System.nanoTime() - started) / 1_000_000 + " ms");
                 awaitMembers(cluster.nodes, "a", "b", "d");
                 new LedgerEntry("at-d", 4).awaitPut(d);
                 writers.awaitMore(30);
                 writers.stop();
-                assertThat(cluster.awaitEqual()).containsEntry("at-d", new LedgerEntry("at-d", 4));
+                assertThat(LedgerEntry.awaitEqual(cluster.nodes)).containsEntry("at-d", new LedgerEntry("at-d", 4));
                 writers.assertKept(cluster, "at-d");
             }
             traffic.assertNoErrors(cluster::output);
@@ -128,30 +126,31 @@ class PersistentMembersIT {
 
     @Test
     void stopped_members_can_move_to_other_addresses() {
-        try (PersistentCluster cluster = PersistentCluster.started(folder)) {
+        try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start()) {
             LedgerWriters writers = LedgerWriters.at(cluster.nodes, 4);
             writers.awaitMore(60);
             writers.stop();
-            for (Runnable move : List.<Runnable>of(cluster::moveMembers, cluster::swapMembers)) {
+            for (Runnable move : List.<Runnable>of(
+                    () -> ClusterNetwork.NODES.forEach(cluster.members()::move), cluster.members()::swap)) {
                 cluster.nodes.forEach(node -> assertThat(node.stop()).isZero());
                 move.run();
-                cluster.startAll();
+                cluster.persistent(cluster.members()).start();
                 writers.assertKept(cluster);
-                for (ClusterNode node : cluster.nodes) {
+                for (RollcallProcess node : cluster.nodes) {
                     new LedgerEntry("after-the-move", 1).awaitPut(node);
                     new LedgerEntry("after-the-move", 1).awaitCancel(node);
                     String known = node.raft().path("members").toString();
                     cluster.nodes.forEach(member -> assertThat(known)
-                            .contains(cluster.member(member.name()).substring(2)));
+                            .contains(cluster.members().member(member.name()).substring(2)));
                 }
                 // Each member must find the others at their new addresses, whichever of them is the leader.
-                ClusterNode leader = cluster.awaitLeader();
-                ClusterNode next = cluster.without(leader).get(0);
+                RollcallProcess leader = cluster.awaitLeader();
+                RollcallProcess next = cluster.without(leader).get(0);
                 Awaitility.await(next + " leads")
-                        .atMost(LONG)
+                        .atMost(Eventually.PATIENCE)
                         .ignoreExceptions()
                         .until(() -> {
-                            next.operate("transfer", next.name());
+                            next.operate("transfer " + next.name());
                             return cluster.awaitLeader() == next;
                         });
                 new LedgerEntry("after-the-move", 2).awaitPut(leader);
@@ -164,45 +163,49 @@ class PersistentMembersIT {
     void members_with_certificates_accept_no_node_without_a_trusted_one() {
         TestIdentity ours = TestIdentity.create(folder, "ours");
         TestIdentity strange = TestIdentity.create(folder, "strange");
-        try (PersistentCluster cluster = PersistentCluster.started(folder, tls(ours))) {
-            ClusterNode victim = cluster.node("c");
+        try (ProcessCluster cluster =
+                new ProcessCluster(folder).persistent().with(tls(ours)).start()) {
+            RollcallProcess victim = cluster.c;
             cluster.nodes.forEach(node -> new LedgerEntry("by-" + node, 1).awaitPut(node));
-            Map<String, LedgerEntry> before = cluster.awaitEqual();
+            Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
             victim.kill();
 
             // An impostor has the address and name of a member and the name of the cluster, but another key or no
             // certificate at all.
             for (String[] shown : List.of(tls(strange), new String[0])) {
-                ClusterNode stranger = cluster.stranger(victim, folder.resolve("stranger-" + shown.length), shown);
-                try (stranger) {
+                try (RollcallProcess stranger = new RollcallProcess(
+                                "name=c",
+                                "sync.timeout=2s",
+                                cluster.members().setting("c"),
+                                "data-dir=" + folder.resolve("stranger-" + shown.length))
+                        .with(shown)) {
                     stranger.start();
                     stranger.awaitListening();
                     LedgerEntry entry = new LedgerEntry("by-a-stranger", 1);
                     for (int i = 0; i < 3; i++) {
-                        assertThat(entry.put(stranger, LONG).status())
+                        assertThat(entry.put(stranger).status())
                                 .as(stranger::output)
                                 .isEqualTo(503);
                     }
-                    assertThat(PersistentCluster.shown(stranger)).isIn(null, Map.of());
-                    new LedgerEntry("by-a", 2).awaitPut(cluster.node("a"));
+                    assertThat(LedgerEntry.shown(stranger)).isIn(null, Map.of());
+                    new LedgerEntry("by-a", 2).awaitPut(cluster.a);
                 }
             }
-            victim.start();
-            victim.awaitReady();
+            victim.started();
             new LedgerEntry("by-c", 2).awaitPut(victim);
-            Map<String, LedgerEntry> after = cluster.awaitEqual();
+            Map<String, LedgerEntry> after = LedgerEntry.awaitEqual(cluster.nodes);
             assertThat(after.keySet()).isEqualTo(before.keySet());
             assertThat(new ArrayList<>(after.values()))
                     .contains(new LedgerEntry("by-a", 2), new LedgerEntry("by-c", 2));
         }
     }
 
-    /** The arguments with which a node uses this identity and trusts only this certificate. */
+    /** The settings with which a node uses this identity and trusts only this certificate. */
     private static String[] tls(TestIdentity identity) {
         return new String[] {
-            "--raft.tls-key-file", identity.key().toString(),
-            "--raft.tls-certificates-file", identity.certificate().toString(),
-            "--raft.tls-trusted-file", identity.certificate().toString()
+            "raft.tls-key-file=" + identity.key(),
+            "raft.tls-certificates-file=" + identity.certificate(),
+            "raft.tls-trusted-file=" + identity.certificate()
         };
     }
 }

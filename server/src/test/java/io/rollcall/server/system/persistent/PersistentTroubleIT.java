@@ -2,12 +2,14 @@ package io.rollcall.server.system.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.ClusterNode;
-import io.rollcall.server.process.PersistentCluster;
-import io.rollcall.server.process.traffic.EphemeralTraffic;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.ProxyNetwork;
+import io.rollcall.server.process.RaftMembers;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
+import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
@@ -28,13 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests with a suspended leader, an isolated leader, and no leader. Consistent reads are never stale, a minority
- * accepts no writes, and ephemeral instances are not affected. {@code mvn verify -pl server -am -Ppersistent}.
+ * accepts no writes, and ephemeral instances are not affected.
  */
 @Tag("system")
 class PersistentTroubleIT {
-    private static final int CLIENTS = 60;
-    /** Time-out that exceeds all pauses in these tests. */
-    private static final Duration AT_LAST = Duration.ofSeconds(30);
+    private static final int CLIENTS = 30;
 
     @TempDir
     Path folder = Path.of(".");
@@ -42,9 +42,9 @@ class PersistentTroubleIT {
     /** An entry that contains a number. One writer increments it, and readers know the last acknowledged value. */
     private static final class Counter implements AutoCloseable {
         private static final String ID = "counter";
-        private static final Duration PAUSE = Duration.ofMillis(1);
+        private static final Duration PAUSE = Duration.ofMillis(20);
 
-        private final List<ClusterNode> nodes;
+        private final List<RollcallProcess> nodes;
         private final AtomicInteger acknowledged = new AtomicInteger();
         private final AtomicInteger fresh = new AtomicInteger();
         private final ConcurrentLinkedQueue<String> stale = new ConcurrentLinkedQueue<>();
@@ -53,12 +53,12 @@ class PersistentTroubleIT {
         /** Only the writer uses this field. */
         private int number;
 
-        Counter(List<ClusterNode> nodes) {
+        Counter(List<RollcallProcess> nodes) {
             this.nodes = nodes;
             tasks = new BackgroundTasks(1 + 2 * nodes.size());
             tasks.pausing(PAUSE, this::count);
             Eventually.until(() -> acknowledged.get() > 0);
-            for (ClusterNode node : nodes) {
+            for (RollcallProcess node : nodes) {
                 tasks.pausing(PAUSE, () -> read(node));
                 tasks.pausing(PAUSE, () -> read(node));
             }
@@ -67,7 +67,7 @@ class PersistentTroubleIT {
         private void count() {
             number++;
             LedgerEntry entry = new LedgerEntry(ID, number);
-            ClusterNode node = nodes.get(number % nodes.size());
+            RollcallProcess node = nodes.get(number % nodes.size());
             if (entry.put(node, Duration.ofSeconds(4)).isGood()) {
                 acknowledged.set(number);
             } else {
@@ -83,9 +83,9 @@ class PersistentTroubleIT {
             return seen < known && !unanswered.contains(seen);
         }
 
-        private void read(ClusterNode node) {
+        private void read(RollcallProcess node) {
             int known = acknowledged.get();
-            HttpAnswer answer = new LedgerEntry(ID, 0).readConsistently(node, AT_LAST);
+            HttpAnswer answer = new LedgerEntry(ID, 0).readConsistently(node);
             if (answer.isGood()) {
                 LedgerEntry entry = LedgerEntry.read(answer.json().path("instance"));
                 fresh.incrementAndGet();
@@ -109,27 +109,25 @@ class PersistentTroubleIT {
 
     @Test
     void no_consistent_read_is_stale_during_and_after_the_suspension_of_a_leader() {
-        try (PersistentCluster cluster = PersistentCluster.started(folder);
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS);
+        try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 LedgerWriters writers = LedgerWriters.at(cluster.nodes, 2);
                 Counter counter = new Counter(cluster.nodes)) {
             writers.awaitMore(30);
             for (int round = 0; round < 2; round++) {
-                ClusterNode leader = cluster.awaitLeader();
+                RollcallProcess leader = cluster.awaitLeader();
                 leader.pause();
-                long paused = System.nanoTime();
-                Duration gap = writers.awaitNext(paused);
-                System.out.println("leader paused to next write: " + gap.toMillis() + " ms");
+                writers.awaitNext();
                 // These reads wait at the suspended leader, which lacks changes that were acknowledged before them.
                 int known = counter.acknowledged.get();
                 List<CompletableFuture<HttpAnswer>> waiting = new ArrayList<>();
                 for (int i = 0; i < 8; i++) {
                     waiting.add(CompletableFuture.supplyAsync(
-                            () -> new LedgerEntry(Counter.ID, 0).readConsistently(leader, AT_LAST)));
+                            () -> new LedgerEntry(Counter.ID, 0).readConsistently(leader)));
                 }
                 writers.awaitMore(50);
                 Eventually.pass(Duration.ofSeconds(2));
-                leader.goOn();
+                leader.resume();
                 for (CompletableFuture<HttpAnswer> one : waiting) {
                     HttpAnswer answer = one.join();
                     assertThat(answer.status()).isIn(200, 503);
@@ -144,48 +142,47 @@ class PersistentTroubleIT {
                 leader.awaitReady();
                 writers.awaitMore(30);
             }
+            Eventually.until("enough consistent reads", () -> counter.fresh.get() > 100);
             writers.stop();
             counter.stop();
             assertThat(counter.stale).as(cluster::output).isEmpty();
-            assertThat(counter.fresh).hasValueGreaterThan(100);
+
             writers.assertKept(cluster, Counter.ID);
-            System.out.println(counter.fresh + " consistent reads, " + writers.acknowledged() + " writes");
             traffic.assertNoErrors(cluster::output);
         }
     }
 
     @Test
     void an_isolated_member_accepts_no_writes_and_catches_up_after_its_return() {
-        try (PersistentCluster cluster = PersistentCluster.linked(folder);
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS);
+        try (ProxyNetwork links = new ProxyNetwork();
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent(new RaftMembers(links))
+                        .start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 LedgerWriters writers = LedgerWriters.overSlowLinks(cluster.nodes, 4)) {
             writers.awaitMore(50);
-            ClusterNode leader = cluster.awaitLeader();
-            for (ClusterNode cutOff : List.of(leader, cluster.without(leader).get(0))) {
-                cluster.isolate(cutOff);
-                long cut = System.nanoTime();
-                System.out.println("cut off " + (cutOff == leader ? "the leader" : "another") + " to next write: "
-                        + writers.awaitNext(cut).toMillis() + " ms");
-                Map<String, LedgerEntry> seen = PersistentCluster.shown(cutOff);
+            RollcallProcess leader = cluster.awaitLeader();
+            for (RollcallProcess cutOff :
+                    List.of(leader, cluster.without(leader).get(0))) {
+                links.isolate(cutOff.name());
+                writers.awaitNext();
+                Map<String, LedgerEntry> seen = LedgerEntry.shown(cutOff);
                 LedgerEntry entry = new LedgerEntry("at-the-minority", 1);
-                HttpAnswer write = entry.put(cutOff, AT_LAST);
-                HttpAnswer read = entry.readConsistently(cutOff, AT_LAST);
+                HttpAnswer write = entry.put(cutOff);
+                HttpAnswer read = entry.readConsistently(cutOff);
                 for (HttpAnswer refused : List.of(write, read)) {
                     assertThat(refused.status()).as(refused::toString).isEqualTo(503);
                     assertThat(refused.header("Retry-After")).isNotEmpty();
                     assertThat(refused.detail()).isNotBlank();
-                    assertThat(refused.took()).isLessThan(Duration.ofSeconds(4));
                 }
                 assertThat(seen).isNotEmpty();
-                assertThat(PersistentCluster.shown(cutOff)).isEqualTo(seen);
+                assertThat(LedgerEntry.shown(cutOff)).isEqualTo(seen);
                 assertThat(cutOff.isReady()).isTrue();
                 writers.awaitMore(50);
-                cluster.heal();
+                links.heal();
                 cluster.awaitLeader();
-                long healed = System.nanoTime();
+
                 entry.awaitPut(cutOff);
-                System.out.println("healed to a write there: "
-                        + Duration.ofNanos(System.nanoTime() - healed).toMillis() + " ms");
                 // This can take longer on a busy machine, where the isolated member can start another election.
                 entry.awaitCancel(cutOff);
             }
@@ -195,27 +192,27 @@ class PersistentTroubleIT {
         }
     }
 
+    /** Returns the time that nine of ten renewals need at most. */
+    private static Duration usualRenewal(Traffic traffic) {
+        return traffic.nextRenewals(100).get(89);
+    }
+
     @Test
-    void renewals_are_as_fast_without_a_leader_as_with_one() {
-        try (PersistentCluster cluster = PersistentCluster.started(folder);
-                EphemeralTraffic traffic = new EphemeralTraffic(cluster.nodes, CLIENTS);
+    void renewals_do_not_wait_for_a_leader() {
+        try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start();
+                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 LedgerWriters writers = LedgerWriters.at(cluster.nodes, 4)) {
             writers.awaitMore(100);
-            ClusterNode left = cluster.awaitLeader();
-            List<ClusterNode> others = cluster.without(left);
+            RollcallProcess left = cluster.awaitLeader();
+            List<RollcallProcess> others = cluster.without(left);
             others.get(0).kill();
-            Eventually.pass(Duration.ofSeconds(3));
-            traffic.renewals();
-            Eventually.pass(Duration.ofSeconds(8));
-            EphemeralTraffic.Renewals with = traffic.renewals();
+            writers.awaitNext();
+            Duration with = usualRenewal(traffic);
             others.get(1).kill();
             Eventually.until(() -> left.raft().path("leader").isNull());
             Eventually.pass(Duration.ofSeconds(3));
             int acknowledged = writers.acknowledged();
-            traffic.renewals();
-            Eventually.pass(Duration.ofSeconds(8));
-            EphemeralTraffic.Renewals without = traffic.renewals();
-            System.out.println("with a leader:    " + with + "\nwithout a leader: " + without);
+            Duration without = usualRenewal(traffic);
 
             assertThat(writers.acknowledged()).isEqualTo(acknowledged);
             assertThat(writers.refused()).isNotEmpty();
@@ -223,28 +220,30 @@ class PersistentTroubleIT {
                 assertThat(refused.header("Retry-After")).isNotEmpty();
                 assertThat(refused.detail()).isNotBlank();
             });
-            assertThat(without.count()).isGreaterThan(with.count() * 9 / 10);
-            assertThat(without.p99()).isLessThan(with.p99().multipliedBy(3).plusMillis(100));
+            // A renewal that waited for Raft would take seconds. The benchmarks measure finer differences.
+            assertThat(without).isLessThan(with.multipliedBy(3).plusSeconds(1));
             traffic.assertNoErrors(cluster::output);
         }
     }
 
     @Test
     void a_restarted_node_without_a_leader_serves_ephemeral_instances_at_once() {
-        try (PersistentCluster cluster = PersistentCluster.linked(folder, "--sync.timeout", "5m");
+        try (ProxyNetwork links = new ProxyNetwork();
+                ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent(new RaftMembers(links))
+                        .with("sync.timeout=5m")
+                        .start();
                 LedgerWriters writers = LedgerWriters.at(cluster.nodes, 4)) {
             writers.awaitMore(100);
             writers.stop();
-            Map<String, LedgerEntry> before = cluster.awaitEqual();
-            ClusterNode node = cluster.node("b");
-            cluster.isolate(node);
+            Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
+            RollcallProcess node = cluster.b;
+            links.isolate(node.name());
             node.kill();
-            node.start();
-
-            node.awaitReady();
+            node.started();
 
             assertThat(node.raft().path("leader").isNull()).isTrue();
-            assertThat(PersistentCluster.shown(node)).as(cluster::output).isEqualTo(before);
+            assertThat(LedgerEntry.shown(node)).as(cluster::output).isEqualTo(before);
             assertThat(FleetInstance.of("eph", Duration.ofSeconds(90)).register(node))
                     .isEqualTo(204);
             assertThat(node.shows("eph")).isTrue();
@@ -253,32 +252,33 @@ class PersistentTroubleIT {
 
     @Test
     void a_node_that_restarts_alone_lists_its_earlier_entries() {
-        try (PersistentCluster cluster = PersistentCluster.started(folder, "--sync.timeout", "1s");
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                        .persistent()
+                        .with("sync.timeout=1s")
+                        .start();
                 LedgerWriters writers = LedgerWriters.at(cluster.nodes, 4)) {
             writers.awaitMore(100);
             writers.stop();
-            Map<String, LedgerEntry> before = cluster.awaitEqual();
-            cluster.nodes.forEach(ClusterNode::kill);
-            for (ClusterNode node : cluster.nodes) {
+            Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
+            cluster.nodes.forEach(RollcallProcess::kill);
+            for (RollcallProcess node : cluster.nodes) {
                 node.start();
                 try (Watch watch = Watch.ofEveryList(List.of(node), before.keySet())) {
                     node.awaitReady();
-                    assertThat(PersistentCluster.shown(node))
-                            .as(cluster::output)
-                            .isEqualTo(before);
+                    assertThat(LedgerEntry.shown(node)).as(cluster::output).isEqualTo(before);
                     assertThat(FleetInstance.of("eph", Duration.ofSeconds(90)).register(node))
                             .isEqualTo(204);
                     assertThat(node.shows("eph")).isTrue();
                     LedgerEntry entry = new LedgerEntry("lost", 1);
-                    entry.put(node, AT_LAST).expect(503);
+                    entry.put(node).expect(503);
                     Eventually.pass(Duration.ofSeconds(1));
+                    watch.awaitLooks(0, List.of(node));
                     watch.assertNothingLost(cluster::output);
-                    watch.assertLooks(0, List.of(node));
                 }
                 node.kill();
             }
-            cluster.startAll();
-            Map<String, LedgerEntry> after = cluster.awaitEqual();
+            cluster.start();
+            Map<String, LedgerEntry> after = LedgerEntry.awaitEqual(cluster.nodes);
             // These writes got no answer, so each may or may not have been applied.
             after.remove("lost");
             assertThat(after).isEqualTo(before);

@@ -1,5 +1,6 @@
 package io.rollcall.server.system.persistent;
 
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -8,37 +9,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** A disk of a few MiB in memory that a test can fill or make read-only. Requires root on Linux. */
 final class SmallDisk implements AutoCloseable {
     private final Path mounted;
 
     SmallDisk(Path mounted, int mebibytes) {
+        Needs.root("mount a disk");
         this.mounted = mounted;
         try {
             Files.createDirectories(mounted);
+            run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mounted.toString());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
-        }
-        run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mounted.toString());
-    }
-
-    /** The reason why this machine cannot create such a disk; empty if it can. */
-    static Optional<String> missing(Path folder) {
-        try (SmallDisk disk = new SmallDisk(folder.resolve("try"), 1)) {
-            return Files.isDirectory(disk.path()) ? Optional.empty() : Optional.of("it is not there");
-        } catch (IllegalStateException | UncheckedIOException no) {
-            return Optional.of("it takes root, and a system that lets it mount: " + no.getMessage());
+        } catch (IllegalStateException refused) {
+            Needs.that(false, "this system does not let root mount a disk: " + refused.getMessage());
         }
     }
 
     private static void run(String... command) {
         TestProcess.run(Duration.ofSeconds(30), List.of(command));
-    }
-
-    Path path() {
-        return mounted;
     }
 
     private Path filler() {

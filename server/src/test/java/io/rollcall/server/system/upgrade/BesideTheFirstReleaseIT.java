@@ -3,19 +3,15 @@ package io.rollcall.server.system.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.server.process.traffic.ShowsInstances;
-import io.rollcall.server.process.traffic.SteadyClients;
+import io.rollcall.server.process.traffic.Traffic;
+import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.Ports;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,12 +48,12 @@ class BesideTheFirstReleaseIT {
     }
 
     private static int send(RollcallProcess node, String method, String path, String type, String body) {
-        return node.send(method, path, body, "Content-Type", type).status();
+        return node.eureka().send(method, path, body, "Content-Type", type).status();
     }
 
     /** Returns an instance from a node's full list; a missing node if it is not listed. */
     private static JsonNode shown(RollcallProcess node, String id) {
-        JsonNode all = node.json("apps");
+        JsonNode all = node.eureka().json("apps");
         return all.findParents("instanceId").stream()
                 .filter(instance -> instance.path("instanceId").asText().equals(id))
                 .findFirst()
@@ -82,21 +78,17 @@ class BesideTheFirstReleaseIT {
 
     /** Returns the result of the node's last digest round with another node; null before the first. */
     private static List<String> lastDigests(RollcallProcess node) {
-        return ShowsInstances.at(node.serviceUrl()).cluster().path("peers").findValuesAsText("result");
+        return node.cluster().path("peers").findValuesAsText("result");
     }
 
     @Test
-    void an_old_and_a_new_node_show_each_others_instances_including_unusual_ones() throws IOException {
-        Path secret = RollcallProcess.secretFile(folder);
-        Path peers = Files.writeString(folder.resolve("peers"), "");
-        String[] common = {"peers=file:" + peers, "cluster-secret-file=" + secret, "sync.timeout=1s"};
-        try (RollcallProcess old = RollcallProcess.startReleased("name=old", common[0], common[1], common[2]);
-                RollcallProcess now = RollcallProcess.start("name=now", common[0], common[1], common[2])) {
-            Files.write(
-                    peers,
-                    List.of(
-                            old.serviceUrl().replace("/eureka/", ""),
-                            now.serviceUrl().replace("/eureka/", "")));
+    void an_old_and_a_new_node_show_each_others_instances_including_unusual_ones() {
+        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+            RollcallProcess old = cluster.a.of(RollcallJar.FIRST);
+            RollcallProcess now = cluster.b;
+            cluster.nodes.remove(cluster.c);
+            cluster.with("peers=" + old.url() + "," + now.url()).start();
+
             Eventually.until(() -> send(now, "POST", "apps/ODD", "application/json", odd("odd-1")) == 204);
             Eventually.until(() -> send(old, "POST", "apps/GO", "application/xml", GO.formatted("go-old")) == 204);
             assertThat(send(now, "POST", "apps/GO", "application/xml", GO.formatted("go-now")))
@@ -122,61 +114,40 @@ class BesideTheFirstReleaseIT {
     }
 
     @Test
-    void an_upgrade_and_a_step_back_of_three_nodes_fail_no_request() {
-        List<Integer> ports = Ports.free(3);
-        List<String> urls =
-                ports.stream().map(port -> "http://127.0.0.1:" + port).toList();
-        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
-        List<String[]> settings = ports.stream()
-                .map(port -> new String[] {"name=n" + port, "port=" + port, "peers=" + String.join(",", urls), secret})
-                .toList();
-        List<ShowsInstances> sites = urls.stream().map(ShowsInstances::at).toList();
-        List<RollcallProcess> nodes = new ArrayList<>();
-        try {
-            settings.forEach(node -> nodes.add(RollcallProcess.startReleased(node)));
-            sites.forEach(site -> Eventually.until(site::isReady));
-            try (SteadyClients clients = new SteadyClients(50, sites)) {
-                replace(nodes, sites, i -> RollcallProcess.start(settings.get(i)));
-                clients.assertNoErrors(() -> outputs(nodes));
-                replace(nodes, sites, i -> RollcallProcess.startReleased(settings.get(i)));
-                clients.assertNoErrors(() -> outputs(nodes));
+    void an_upgrade_and_a_rollback_of_three_nodes_fail_no_request() {
+        try (ProcessCluster cluster =
+                        new ProcessCluster(folder).of(RollcallJar.FIRST).start();
+                Traffic traffic = Traffic.steady(50, cluster.nodes);
+                Watch watch = Watch.ofEveryList(cluster.nodes, traffic.ids())) {
+            for (RollcallJar next : List.of(RollcallJar.CURRENT, RollcallJar.FIRST)) {
+                cluster.of(next).roll();
+                traffic.assertNoErrors(cluster::output);
+                watch.assertNothingLost(cluster::output);
             }
-        } finally {
-            nodes.forEach(RollcallProcess::close);
         }
-    }
-
-    /** Restarts one node after the other; the next one when the last one is ready. */
-    private static void replace(
-            List<RollcallProcess> nodes, List<ShowsInstances> sites, IntFunction<RollcallProcess> start) {
-        for (int i = 0; i < nodes.size(); i++) {
-            assertThat(nodes.get(i).stop()).isZero();
-            nodes.set(i, start.apply(i));
-            Eventually.until("the next node is ready", sites.get(i)::isReady);
-        }
-    }
-
-    private static String outputs(List<RollcallProcess> nodes) {
-        return nodes.stream().map(RollcallProcess::output).collect(Collectors.joining("\n---\n"));
     }
 
     @Test
     void each_release_reads_the_persistent_entries_of_the_other() {
         String[] settings = {"name=a", "data-dir=" + folder.resolve("data")};
         String db = InstanceBody.smallest("DB", "db-1").json();
-        try (RollcallProcess old = RollcallProcess.startReleased(settings)) {
+        try (RollcallProcess old =
+                new RollcallProcess(settings).of(RollcallJar.FIRST).started()) {
             persist(old, "GO", "application/xml", GO.formatted("go-old"));
             persist(old, "DB", "application/json", db);
             assertThat(dataCenterClass(old, "go-old")).isEqualTo(PLAIN_CLASS);
             assertThat(shown(old, "db-1").has("vipAddress")).isFalse();
+            old.stop();
         }
-        try (RollcallProcess now = RollcallProcess.start(settings)) {
+        try (RollcallProcess now = new RollcallProcess(settings).started()) {
             Eventually.until(() -> shown(now, "db-1").isObject());
             assertThat(dataCenterClass(now, "go-old")).isEqualTo(AMAZON_CLASS);
             assertThat(shown(now, "db-1").path("vipAddress").asText()).isEqualTo("DB");
             persist(now, "ODD", "application/json", odd("odd-1"));
+            now.stop();
         }
-        try (RollcallProcess old = RollcallProcess.startReleased(settings)) {
+        try (RollcallProcess old =
+                new RollcallProcess(settings).of(RollcallJar.FIRST).started()) {
             Eventually.until(() -> shown(old, "odd-1").isObject());
             assertPlain(shown(old, "odd-1"));
             assertThat(dataCenterClass(old, "go-old"))

@@ -3,130 +3,91 @@ package io.rollcall.server.system.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
-import io.rollcall.server.process.traffic.PersistentWriters;
-import io.rollcall.server.process.traffic.ShowsInstances;
-import io.rollcall.server.process.traffic.SteadyClients;
+import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.server.process.traffic.LedgerWriters;
+import io.rollcall.server.process.traffic.Traffic;
+import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A rolling upgrade of the members of a Raft group from the release that {@code released.jar} names, and a rollback. Members
- * of the first release speak gRPC; those of the second one send no checksums and no identity.
+ * Rolling upgrades of a Raft group, and rollbacks. Members of the first release speak gRPC; those of the previous one
+ * send no checksums and no identity.
  */
 @Tag("system")
 class PersistentUpgradeIT {
-    private static final Logger log = LoggerFactory.getLogger(PersistentUpgradeIT.class);
-    private static final int NODES = 3;
-
     @TempDir
     Path folder = Path.of(".");
 
-    private final List<String[]> settings = new ArrayList<>();
-    private final List<ShowsInstances> sites = new ArrayList<>();
-    private final List<RollcallProcess> nodes = new ArrayList<>();
+    /** The entries after the last step. */
+    private Map<String, LedgerEntry> entries = Map.of();
 
-    private void configure(boolean tls) {
-        List<Integer> ports = Ports.free(2 * NODES);
-        String secret = RollcallProcess.secretFile(folder).toString();
-        String peers = ports.stream()
-                .limit(NODES)
-                .map(port -> "http://127.0.0.1:" + port)
-                .collect(Collectors.joining(","));
-        String members = IntStream.range(0, NODES)
-                .mapToObj(i -> "n" + i + "@127.0.0.1:" + ports.get(NODES + i))
-                .collect(Collectors.joining(","));
-        List<String> security = tls ? certificates() : List.of();
-        for (int i = 0; i < NODES; i++) {
-            List<String> node = new ArrayList<>(List.of(
-                    "name=n" + i,
-                    "port=" + ports.get(i),
-                    "peers=" + peers,
-                    "cluster-secret-file=" + secret,
-                    "data-dir=" + folder.resolve("data-" + i),
-                    "raft.members=" + members,
-                    // On a busy machine, the default leads to needless elections.
-                    "raft.election-timeout=1s"));
-            node.addAll(security);
-            settings.add(node.toArray(String[]::new));
-            sites.add(ShowsInstances.at("http://127.0.0.1:" + ports.get(i)));
+    /** One certificate for all members, which all have the host 127.0.0.1. */
+    private String[] certificates() {
+        TestAuthority authority = TestAuthority.create(folder, "authority");
+        TestIdentity member = authority.issue("member");
+        return new String[] {
+            "raft.tls-key-file=" + member.key(),
+            "raft.tls-certificates-file=" + member.certificate(),
+            "raft.tls-trusted-file=" + authority.certificate()
+        };
+    }
+
+    /** Restarts a node with another release and changes the leader, while clients write. No write may be lost. */
+    private void step(ProcessCluster cluster, RollcallProcess node, RollcallJar release, RollcallProcess leader) {
+        List<String> marks = cluster.nodes.stream().map(at -> "at-" + at).toList();
+        Map<String, LedgerEntry> before = new TreeMap<>(entries);
+        before.keySet().removeAll(marks);
+        try (LedgerWriters writers = LedgerWriters.goingOn(cluster.nodes, 3, before)) {
+            writers.awaitMore(10);
+            node.of(release).restart();
+            writeAtEach(cluster, writers.acknowledged());
+            lead(cluster, leader);
+            int number = writers.acknowledged();
+            writeAtEach(cluster, number);
+            writers.awaitMore(10);
+            writers.stop();
+            writers.assertKept(cluster, marks.toArray(String[]::new));
+            entries = LedgerEntry.awaitEqual(cluster.nodes);
+            marks.forEach(id -> assertThat(entries).containsEntry(id, new LedgerEntry(id, number)));
         }
     }
 
-    /** One certificate for all members, which all have the host 127.0.0.1. */
-    private List<String> certificates() {
-        TestAuthority authority = TestAuthority.create(folder, "authority");
-        TestIdentity member = authority.issue("member");
-        return List.of(
-                "raft.tls-key-file=" + member.key(),
-                "raft.tls-certificates-file=" + member.certificate(),
-                "raft.tls-trusted-file=" + authority.certificate());
+    private static void writeAtEach(ProcessCluster cluster, int number) {
+        cluster.nodes.forEach(at -> new LedgerEntry("at-" + at, number).awaitPut(at));
     }
 
-    private void restart(int i, boolean released) {
-        assertThat(nodes.get(i).stop()).isZero();
-        nodes.set(i, start(i, released));
-        Eventually.until("the next node is ready", sites.get(i)::isReady);
-    }
-
-    private RollcallProcess start(int i, boolean released) {
-        return released ? RollcallProcess.startReleased(settings.get(i)) : RollcallProcess.start(settings.get(i));
-    }
-
-    /** All at once: the group takes a member that starts late for one that lost its data. */
-    private void startAll(boolean released) {
-        nodes.clear();
-        List<CompletableFuture<RollcallProcess>> starting = IntStream.range(0, NODES)
-                .mapToObj(
-                        i -> CompletableFuture.supplyAsync(() -> start(i, released), task -> new Thread(task).start()))
-                .toList();
-        starting.forEach(node -> nodes.add(node.join()));
-        sites.forEach(site -> Eventually.until(
-                "all are members",
-                () -> site.read("/api/v1/raft").path("members").size() == NODES));
-    }
-
-    private void lead(int i) {
-        Eventually.until("n" + i + " leads", () -> {
-            String leader = sites.get(0).read("/api/v1/raft").path("leader").asText("");
-            if (leader.startsWith("n") && !leader.equals("n" + i)) {
-                int at = Integer.parseInt(leader.substring(1));
-                sites.get(at).status("POST", "/api/v1/raft/leader?name=n" + i, "");
+    private static void lead(ProcessCluster cluster, RollcallProcess next) {
+        Eventually.until(next + " leads", () -> {
+            RollcallProcess leader = cluster.awaitLeader();
+            if (leader != next) {
+                leader.status("POST", "/api/v1/raft/leader?name=" + next, "");
             }
-            return leader.equals("n" + i);
+            return leader == next;
         });
     }
 
-    private void awaitAll(Set<String> ids) {
-        for (ShowsInstances site : sites) {
-            Eventually.until("all acknowledged entries at " + site.url(), () -> site.instances()
-                    .filter(shown -> shown.containsAll(ids))
-                    .isPresent());
-        }
-    }
-
     /** Returns the names of the node's threads. */
-    private String threads(int i) {
-        RollcallProcess node = nodes.get(i);
+    private static String threads(RollcallProcess node) {
         int before = node.output().length();
         node.process().signal("QUIT");
         Eventually.until(() -> node.output().indexOf("JNI global refs", before) > 0);
@@ -137,103 +98,81 @@ class PersistentUpgradeIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    @ParameterizedTest(name = "with TLS: {0}")
-    @ValueSource(booleans = {false, true})
-    void an_upgrade_and_a_step_back_lose_no_acknowledged_write(boolean tls) {
-        configure(tls);
-        try {
-            startAll(true);
-            try (PersistentWriters writers = new PersistentWriters(sites)) {
-                writers.awaitMore();
-                writers.longestPause();
-                for (int i = 0; i < NODES; i++) {
-                    restart(i, false);
-                    writers.awaitMore();
-                    log.info("TLS {}, n{} upgraded: at most {} without a write", tls, i, writers.longestPause());
-                    lead(i == 0 ? 0 : NODES - 1); // a leader of each release in a mixed group
-                    writers.awaitMore();
-                    log.info("TLS {}, another leader: at most {} without a write", tls, writers.longestPause());
-                }
-                awaitAll(writers.acknowledged());
-                // The leader greets members that spoke gRPC every ten seconds.
-                Eventually.asserted(() -> assertThat(threads(NODES - 1)).contains("raft-to-n0", "raft-to-n1"));
+    @ParameterizedTest(name = "from {0}, with TLS: {1}")
+    @CsvSource({"PREVIOUS,true,false", "FIRST,false,false", "PREVIOUS,false,true", "FIRST,true,true"})
+    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(
+            RollcallJar old, boolean tls, boolean isLong) {
+        if (isLong) {
+            Needs.longRun();
+        }
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                .persistent()
+                .of(old)
+                .with(tls ? certificates() : new String[0])
+                .start()) {
+            // Each release leads a mixed group.
+            step(cluster, cluster.a, RollcallJar.CURRENT, cluster.a);
+            step(cluster, cluster.b, RollcallJar.CURRENT, cluster.c);
+            step(cluster, cluster.c, RollcallJar.CURRENT, cluster.c);
+            // The leader greets members that spoke gRPC every ten seconds.
+            Eventually.asserted(() -> assertThat(threads(cluster.c)).contains("raft-to-a", "raft-to-b"));
 
-                restart(0, true);
-                writers.awaitMore();
-                log.info("TLS {}, n0 one step back: at most {} without a write", tls, writers.longestPause());
-                lead(0);
-                writers.awaitMore();
-                awaitAll(writers.acknowledged());
-            }
-        } catch (AssertionError | RuntimeException failed) {
-            nodes.forEach(node -> log.error("{}", node.output()));
-            throw failed;
-        } finally {
-            nodes.forEach(RollcallProcess::close);
+            step(cluster, cluster.a, old, cluster.a);
         }
     }
 
-    @Test
-    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens() {
-        configure(false);
-        try {
-            startAll(true);
-            sites.forEach(site -> Eventually.until(site::isReady));
+    @ParameterizedTest(name = "from {0}")
+    @EnumSource(names = {"PREVIOUS", "FIRST"})
+    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens(RollcallJar old) {
+        if (old == RollcallJar.FIRST) {
+            Needs.longRun();
+        }
+        try (ProcessCluster cluster =
+                new ProcessCluster(folder).persistent().of(old).start()) {
             String identity;
-            Set<String> acknowledged;
-            try (SteadyClients clients = new SteadyClients(6, sites);
-                    PersistentWriters writers = new PersistentWriters(sites)) {
-                replaceAll(false, clients, writers);
-                identity = awaitEqualEntries();
-                replaceAll(true, clients, writers);
-                acknowledged = writers.acknowledged();
+            writeAtEach(cluster, 0);
+            try (Traffic traffic = Traffic.steady(6, cluster.nodes);
+                    Watch watch = Watch.ofEveryList(cluster.nodes, traffic.ids())) {
+                replaceAll(cluster, RollcallJar.CURRENT, traffic);
+                identity = awaitEqualChecksums(cluster);
+                replaceAll(cluster, old, traffic);
+                watch.assertNothingLost(cluster::output);
             }
-
             // The last snapshots and log entries are those of the old release.
-            snapshotAll();
-            nodes.forEach(node -> assertThat(node.stop()).isZero());
-            startAll(false);
-            awaitAll(acknowledged);
-            assertThat(awaitEqualEntries())
+            snapshotAll(cluster);
+            cluster.nodes.forEach(node -> assertThat(node.stop()).isZero());
+
+            cluster.of(RollcallJar.CURRENT).start();
+            assertThat(LedgerEntry.awaitEqual(cluster.nodes)).isEqualTo(entries);
+            assertThat(awaitEqualChecksums(cluster))
                     .as("the old release keeps the identity")
                     .isEqualTo(identity);
-        } catch (AssertionError | RuntimeException failed) {
-            nodes.forEach(node -> log.error("{}", node.output()));
-            throw failed;
-        } finally {
-            nodes.forEach(RollcallProcess::close);
         }
     }
 
     /** Each node starts from a snapshot and a log of the other release, and leads once. */
-    private void replaceAll(boolean released, SteadyClients clients, PersistentWriters writers) {
-        writers.awaitMore();
-        snapshotAll();
-        for (int i = 0; i < NODES; i++) {
-            writers.awaitMore();
-            restart(i, released);
-            writers.awaitMore();
-            lead(i);
-            writers.awaitMore();
-            FleetInstance added = FleetInstance.of("ephemeral-" + released + "-" + i, Duration.ofMinutes(10));
-            assertThat(added.register(sites.get(i))).isEqualTo(204);
-            awaitAll(Set.of(added.id()));
-            awaitAll(writers.acknowledged());
-            clients.assertNoErrors(() -> "after the restart of a node");
+    private void replaceAll(ProcessCluster cluster, RollcallJar release, Traffic traffic) {
+        snapshotAll(cluster);
+        for (RollcallProcess node : cluster.nodes) {
+            step(cluster, node, release, node);
+            FleetInstance added = FleetInstance.of("ephemeral-" + release + "-" + node, Duration.ofMinutes(10));
+            assertThat(added.register(node)).isEqualTo(204);
+            cluster.nodes.forEach(at -> Eventually.until(at + " lists " + added.id(), () -> at.shows(added.id())));
+            traffic.assertNoErrors(cluster::output);
         }
     }
 
-    private void snapshotAll() {
-        sites.forEach(
-                site -> Eventually.until("a snapshot", () -> site.status("POST", "/api/v1/raft/snapshot", "") == 200));
+    private static void snapshotAll(ProcessCluster cluster) {
+        cluster.nodes.forEach(
+                node -> Eventually.until("a snapshot", () -> node.status("POST", "/api/v1/raft/snapshot", "") == 200));
     }
 
     /** Waits until each member has found its checksum at all others, and returns the identity of their group. */
-    private String awaitEqualEntries() {
+    private static String awaitEqualChecksums(ProcessCluster cluster) {
         Set<String> identities = new HashSet<>();
-        for (ShowsInstances site : sites) {
+        for (RollcallProcess node : cluster.nodes) {
             Eventually.asserted(() -> {
-                JsonNode raft = site.read("/api/v1/raft");
+                JsonNode raft = node.raft();
                 assertThat(raft.findValuesAsText("comparison")).containsExactly("SAME", "SAME", "SAME");
                 assertThat(raft.path("group").asText()).hasSize(16);
                 identities.add(raft.path("group").asText());

@@ -2,15 +2,14 @@ package io.rollcall.server.system.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.LedgerEntry;
-import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +29,7 @@ class SettingsOfTheFirstReleaseIT {
     private static void awaitStatus(int status, RollcallProcess node, String method, String path) {
         String body = method.equals("PUT") ? ENTRY.json() : "";
         Eventually.until(
-                method + " " + path + " is answered " + status,
-                () -> ShowsInstances.at(node.serviceUrl()).status(method, path, body) == status);
+                method + " " + path + " is answered " + status, () -> node.status(method, path, body) == status);
     }
 
     private static void awaitShown(RollcallProcess node) {
@@ -43,11 +41,12 @@ class SettingsOfTheFirstReleaseIT {
         Path data = folder.resolve("data");
         Path file = Files.writeString(
                 folder.resolve("rollcall.yaml"), "name: 0123\nraft.cluster: 007\ndata-dir: " + data + "\n");
-        try (RollcallProcess earlier = RollcallProcess.startReleased("config=" + file)) {
+        try (RollcallProcess earlier =
+                new RollcallProcess("config=" + file).of(RollcallJar.FIRST).started()) {
             awaitStatus(200, earlier, "PUT", ENTRY.path() + "?ephemeral=false");
         }
 
-        try (RollcallProcess node = RollcallProcess.start("config=" + file)) {
+        try (RollcallProcess node = new RollcallProcess("config=" + file).started()) {
             awaitShown(node);
 
             assertThat(node.output())
@@ -59,7 +58,7 @@ class SettingsOfTheFirstReleaseIT {
         }
 
         Files.writeString(file, "name: \"83\"\nraft.cluster: \"7\"\ndata-dir: " + data + "\n");
-        try (RollcallProcess node = RollcallProcess.start("config=" + file)) {
+        try (RollcallProcess node = new RollcallProcess("config=" + file).started()) {
             awaitShown(node);
 
             assertThat(node.output()).doesNotContain("first release");
@@ -69,24 +68,21 @@ class SettingsOfTheFirstReleaseIT {
     @Test
     void a_cluster_whose_secret_has_a_byte_order_mark_is_upgraded_node_by_node() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "\uFEFF0123456789abcdef0123456789abcdef\r\n");
-        List<Integer> ports = Ports.free(2);
-        String peers = "peers=http://127.0.0.1:" + ports.get(0) + ",http://127.0.0.1:" + ports.get(1);
-        String secretFile = "cluster-secret-file=" + secret;
-        RollcallProcess one = RollcallProcess.startReleased("name=one", "port=" + ports.get(0), peers, secretFile);
-        try (RollcallProcess two = RollcallProcess.start("name=two", "port=" + ports.get(1), peers, secretFile)) {
+        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+            RollcallProcess one = cluster.a.of(RollcallJar.FIRST);
+            RollcallProcess two = cluster.b;
+            cluster.nodes.remove(cluster.c);
+            cluster.with("peers=" + one.url() + "," + two.url(), "cluster-secret-file=" + secret)
+                    .start();
+
             awaitStatus(204, one, "PUT", ENTRY.path());
             awaitShown(two);
             awaitStatus(204, two, "DELETE", ENTRY.path());
             awaitStatus(404, one, "GET", ENTRY.path());
 
-            one.stop();
-            try (RollcallProcess upgraded =
-                    RollcallProcess.start("name=one", "port=" + ports.get(0), peers, secretFile)) {
-                awaitStatus(204, upgraded, "PUT", ENTRY.path());
-                awaitShown(two);
-            }
-        } finally {
-            one.close();
+            one.of(RollcallJar.CURRENT).restart();
+            awaitStatus(204, one, "PUT", ENTRY.path());
+            awaitShown(two);
         }
     }
 }

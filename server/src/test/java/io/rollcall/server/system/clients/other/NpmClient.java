@@ -1,11 +1,11 @@
 package io.rollcall.server.system.clients.other;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.process.ServerProcess;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
 final class NpmClient implements AutoCloseable {
     private static final Path SOURCES = Path.of("src", "test", "resources", "npm");
     private static final Path INSTALLED = Path.of("target", "npm");
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<JsonNode> told = new CopyOnWriteArrayList<>();
@@ -45,9 +45,7 @@ final class NpmClient implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        for (String program : List.of("node", "npm")) {
-            assumeTrue(exists(program), program + " is not on the PATH, so the npm client is not met");
-        }
+        Needs.program("npm", "apt-get install npm");
         TestProcess npm = run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
         if (npm.awaitEnd(Duration.ofMinutes(3)) != 0) {
             throw new IllegalStateException("npm ci failed; does this machine reach npm?\n" + npm.output());
@@ -57,14 +55,6 @@ final class NpmClient implements AutoCloseable {
     private static TestProcess run(String... command) {
         return TestProcess.start(
                 new ProcessBuilder(command).directory(INSTALLED.toFile()).redirectErrorStream(true), line -> {});
-    }
-
-    private static boolean exists(String program) {
-        try {
-            return run(program, "--version").awaitEnd(PATIENCE) == 0;
-        } catch (UncheckedIOException missing) {
-            return false;
-        }
     }
 
     /**
@@ -99,7 +89,7 @@ final class NpmClient implements AutoCloseable {
     }
 
     void awaitTold(String what, long times) {
-        Awaitility.await(what + " in " + told).atMost(PATIENCE).until(() -> told(what) >= times);
+        Awaitility.await(what + " in " + told).atMost(Eventually.PATIENCE).until(() -> told(what) >= times);
     }
 
     /** Returns the ids of the instances that the client would call for an application. */
@@ -128,7 +118,7 @@ final class NpmClient implements AutoCloseable {
     /** Stops the application regularly and returns its exit status. */
     int stop() {
         process.say("stop");
-        return process.awaitEnd(PATIENCE);
+        return process.awaitEnd(Eventually.PATIENCE);
     }
 
     @Override

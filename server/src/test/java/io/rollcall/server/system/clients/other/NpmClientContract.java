@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.server.system.clients.ServerOfClass;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,11 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The life cycle of an application that uses npm's {@code eureka-js-client}. */
 @ExtendWith(ServerOfClass.class)
 abstract class NpmClientContract {
-    private ServerProcess wire;
+    private ServerProcess server;
+    private HttpTarget wire;
 
     @BeforeEach
     void reach(ServerProcess server) {
-        wire = server;
+        this.server = server;
+        wire = server.eureka();
     }
 
     @BeforeAll
@@ -33,7 +37,7 @@ abstract class NpmClientContract {
     }
 
     private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(15));
+        return Awaitility.await().atMost(Eventually.PATIENCE);
     }
 
     private String statusOf(String path) {
@@ -47,7 +51,7 @@ abstract class NpmClientContract {
         String app = "NPM-" + fetches.toUpperCase(Locale.ROOT);
         String id = app + "-1";
         String path = "apps/" + app + "/" + id;
-        try (NpmClient client = NpmClient.start(wire, app, id, fetches)) {
+        try (NpmClient client = NpmClient.start(server, app, id, fetches)) {
             assertThat(client.told("registered")).isEqualTo(1);
             assertThat(statusOf(path)).isEqualTo("UP");
             client.awaitTold("heartbeat", 3);
@@ -67,7 +71,7 @@ abstract class NpmClientContract {
     void an_instance_that_leaves_or_is_put_out_of_service_is_no_longer_called() {
         InstanceShapes.register(wire, "STOCK", "stock-1");
         InstanceShapes.register(wire, "STOCK", "stock-2");
-        try (NpmClient client = NpmClient.start(wire, "npm-app", "npm-reader", "full")) {
+        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-reader", "full")) {
             await().until(() -> client.instancesOf("STOCK").size() == 2);
 
             wire.put("apps/STOCK/stock-1/status?value=OUT_OF_SERVICE");
@@ -81,7 +85,7 @@ abstract class NpmClientContract {
     @Test
     void an_instance_that_replaces_another_at_the_same_host_and_port_is_called() {
         InstanceShapes.register(wire, "SHOP", InstanceBody.up("SHOP", "shop-1").with("hostName", "shop"));
-        try (NpmClient client = NpmClient.start(wire, "npm-app", "npm-follower", "delta")) {
+        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-follower", "delta")) {
             await().until(() -> client.instancesOf("SHOP").toString().equals("[shop-1]"));
 
             wire.delete("apps/SHOP/shop-1");
@@ -95,7 +99,7 @@ abstract class NpmClientContract {
 
     @Test
     void an_instance_that_the_server_lost_registers_again() {
-        try (NpmClient client = NpmClient.start(wire, "npm-app", "npm-lost", "full")) {
+        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-lost", "full")) {
             wire.delete("apps/NPM-APP/npm-lost");
 
             client.awaitTold("registered", 2);

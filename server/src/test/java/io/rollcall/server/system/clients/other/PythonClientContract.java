@@ -2,9 +2,9 @@ package io.rollcall.server.system.clients.other;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.server.system.clients.ClientContract;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.time.Duration;
 import java.util.regex.Pattern;
@@ -23,14 +23,16 @@ abstract class PythonClientContract extends ClientContract {
     static void findPackage() {
         TestProcess search =
                 python(new ProcessBuilder("sh", "-c", "python3 -c 'import py_eureka_client.eureka_client'"));
-        assumeTrue(search.awaitEnd(PATIENCE) == 0, "pip install py-eureka-client: " + search.output());
+        Needs.that(
+                search.awaitEnd(PATIENCE) == 0,
+                "py-eureka-client is missing. Install it: pip install py-eureka-client");
     }
 
     @Test
     void an_application_registers_renews_reads_and_cancels() {
         ProcessBuilder program =
                 new ProcessBuilder("python3", "src/test/resources/python/client.py", serviceUrl, "SEED");
-        wire.setup().ifPresent(setup -> program.environment()
+        server.setup().ifPresent(setup -> program.environment()
                 .put("SSL_CERT_FILE", setup.trusted().toString()));
         try (TestProcess client = python(program)) {
             client.awaitLine(Pattern.compile("found seed-1"), PATIENCE);

@@ -19,19 +19,19 @@ class DisabledDeltaIT {
 
     @BeforeAll
     static void start() {
-        node = RollcallProcess.start("delta.enabled=false");
+        node = new RollcallProcess("delta.enabled=false").started();
     }
 
     @ParameterizedTest
     @EnumSource
     void the_client_goes_on_refreshing_from_the_full_list(Transport transport) {
         String app = "orders-" + transport.label();
-        InstanceShapes.register(node, app, "o-1");
+        InstanceShapes.register(node.eureka(), app, "o-1");
         String twoSlashes = node.serviceUrl().replace("/eureka/", "//eureka/");
         try (SpringClient client = SpringClient.start(twoSlashes, "reader-" + transport.label(), transport)) {
             Eventually.until(() -> client.statusOf(app, "o-1").equals("UP"));
             for (String status : new String[] {"OUT_OF_SERVICE", "UP"}) {
-                node.put("apps/" + app + "/o-1/status?value=" + status);
+                node.eureka().put("apps/" + app + "/o-1/status?value=" + status);
                 Eventually.until(() -> client.statusOf(app, "o-1").equals(status));
             }
         }

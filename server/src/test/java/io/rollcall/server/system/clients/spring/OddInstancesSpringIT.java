@@ -6,8 +6,6 @@ import com.netflix.appinfo.AmazonInfo;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.system.clients.spring.SpringClient.Transport;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.HttpTarget;
-import java.net.URI;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,11 +23,8 @@ class OddInstancesSpringIT {
 
     @Test
     void the_spring_client_reads_a_go_client_in_ec2_and_finds_a_persistent_entry(@TempDir Path folder) {
-        try (RollcallProcess server = RollcallProcess.start("data-dir=" + folder)) {
-            HttpTarget own = HttpTarget.of(URI.create(server.serviceUrl())
-                    .resolve("/api/v1/instances/")
-                    .toString());
-            server.send("POST", "apps/GO", GO, "Content-Type", "application/xml")
+        try (RollcallProcess server = new RollcallProcess("data-dir=" + folder).started()) {
+            server.send("POST", "/eureka/apps/GO", GO, "Content-Type", "application/xml")
                     .expect(204);
             try (SpringClient client = SpringClient.start(server.serviceUrl(), "odd-reader", Transport.REST_TEMPLATE)) {
                 Eventually.until(() -> client.statusOf("GO", "go-1").equals("UP"));
@@ -42,10 +37,14 @@ class OddInstancesSpringIT {
 
                 String db =
                         "{\"instance\":{\"hostName\":\"db.example\",\"ipAddr\":\"127.0.0.1\",\"port\":{\"$\":5432,\"@enabled\":\"true\"}}}";
-                Eventually.until(
-                        () -> own.send("PUT", "ORDERS-DB/db-1?ephemeral=false", db, "Content-Type", "application/json")
-                                        .status()
-                                == 200);
+                Eventually.until(() -> server.send(
+                                        "PUT",
+                                        "/api/v1/instances/ORDERS-DB/db-1?ephemeral=false",
+                                        db,
+                                        "Content-Type",
+                                        "application/json")
+                                .status()
+                        == 200);
                 Eventually.until(
                         () -> !client.discovery().getInstances("orders-db").isEmpty());
             }

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("system")
 class SecuredSpringIT {
     private static SpringClient start(String url, String app, Transport transport, SecuredSetup setup) {
-        return SpringClient.start(
-                url, app, transport, setup.springTrust(transport).toArray(String[]::new));
+        return SpringClient.start(url, app, transport, transport.trust(setup));
     }
 
     @ParameterizedTest
@@ -65,11 +64,12 @@ class SecuredSpringIT {
                 Files.copy(next, access, StandardCopyOption.REPLACE_EXISTING);
 
                 Eventually.until(
-                        "its registration", () -> node.get("apps/EARLY/early-1").status() == 200);
+                        "its registration",
+                        () -> node.eureka().get("apps/EARLY/early-1").status() == 200);
                 Eventually.until(
                         "its list", () -> client.statusOf("EARLY", "early-1").equals("UP"));
             }
         }
-        node.get("apps/EARLY/early-1").expect(404);
+        node.eureka().get("apps/EARLY/early-1").expect(404);
     }
 }

@@ -5,8 +5,9 @@ import com.netflix.discovery.EurekaClient;
 import com.netflix.discovery.Jersey3DiscoveryClientOptionalArgs;
 import com.netflix.discovery.shared.transport.jersey.TransportClientFactories;
 import com.netflix.discovery.shared.transport.jersey3.Jersey3TransportClientFactories;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,17 @@ public final class SpringClient implements AutoCloseable {
         /** Name of the transport, as a part of an application's name. */
         String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Returns the settings by which an application trusts a node. */
+        String[] trust(SecuredSetup setup) {
+            // The WebClient transport ignores eureka.client.tls.*.
+            return this == WEB_CLIENT
+                    ? new String[] {
+                        "spring.ssl.bundle.pem.rollcall.truststore.certificate=file:" + setup.trusted(),
+                        "spring.http.reactiveclient.ssl.bundle=rollcall"
+                    }
+                    : setup.springTrust().toArray(String[]::new);
         }
     }
 
@@ -114,11 +126,11 @@ public final class SpringClient implements AutoCloseable {
                 app));
         command.addAll(List.of(more));
         TestProcess process = TestProcess.java(command);
-        process.awaitLine(Pattern.compile(RUNS), Duration.ofSeconds(60));
+        process.awaitLine(Pattern.compile(RUNS), Eventually.PATIENCE);
         return process;
     }
 
-    DiscoveryClient discovery() {
+    public DiscoveryClient discovery() {
         return context.getBean(DiscoveryClient.class);
     }
 

@@ -8,8 +8,8 @@ import io.rollcall.server.process.Wiretap.Exchange;
 import io.rollcall.server.system.clients.ClientContract;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.server.system.clients.spring.SpringClient.Transport;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,9 +23,8 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 abstract class SpringClientContract extends ClientContract {
     private SpringClient start(String app, Transport transport) {
-        List<String> trust =
-                wire.setup().map(setup -> setup.springTrust(transport)).orElse(List.of());
-        return SpringClient.start(serviceUrl, app, transport, trust.toArray(String[]::new));
+        return SpringClient.start(
+                serviceUrl, app, transport, server.setup().map(transport::trust).orElse(new String[0]));
     }
 
     @ParameterizedTest
@@ -123,7 +122,7 @@ abstract class SpringClientContract extends ClientContract {
                                     .isEqualTo(hashOf("apps/delta"))
                                     .isEqualTo(hashOf("apps")));
             assertThat(client.eureka().getLastSuccessfulRegistryFetchTimePeriod())
-                    .isBetween(0L, 5_000L);
+                    .isBetween(0L, Eventually.PATIENCE.toMillis());
         }
         assertOnlyDeltasAfterTheFirstFetch();
     }

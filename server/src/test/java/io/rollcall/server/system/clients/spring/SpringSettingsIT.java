@@ -22,31 +22,31 @@ class SpringSettingsIT {
     @CsvSource({"false,rest-template-timeout", "true,restclient.timeout"})
     void an_application_with_short_time_outs_leaves_a_node_that_hangs(boolean restClient, String timeouts)
             throws Exception {
-        try (RollcallProcess one = RollcallProcess.start();
-                RollcallProcess other = RollcallProcess.start();
+        try (RollcallProcess one = new RollcallProcess().started();
+                RollcallProcess other = new RollcallProcess().started();
                 SpringClient application = SpringClient.withDefaults(
                         one.serviceUrl() + "," + other.serviceUrl(),
                         "moves",
                         List.of(
-                                "eureka.instance.lease-renewal-interval-in-seconds=5",
-                                "eureka.client.registry-fetch-interval-seconds=5",
+                                "eureka.instance.lease-renewal-interval-in-seconds=2",
+                                "eureka.client.registry-fetch-interval-seconds=2",
                                 "eureka.client.restclient.enabled=" + restClient,
                                 "eureka.client." + timeouts + ".connect-timeout=2000",
                                 "eureka.client." + timeouts + ".connect-request-timeout=2000",
                                 "eureka.client." + timeouts + ".socket-timeout=2000"))) {
             // The nodes do not know each other. The application registers again where it renews now.
             Eventually.until(() -> shows(one) || shows(other));
-            Stream.of(one, other).forEach(node -> node.delete("apps/MOVES/moves-1"));
+            Stream.of(one, other).forEach(node -> node.eureka().delete("apps/MOVES/moves-1"));
             Eventually.until(() -> shows(one) || shows(other));
             RollcallProcess home = shows(one) ? one : other;
             RollcallProcess next = home == one ? other : one;
 
-            home.process().signal("STOP");
+            home.pause();
             try {
-                // With the default time-outs this takes minutes.
+                // With the default time-outs this takes three minutes, which is longer than the wait.
                 Eventually.until(() -> shows(next));
             } finally {
-                home.process().signal("CONT");
+                home.resume();
             }
             assertThat(application.context.isActive()).isTrue();
         }
@@ -55,14 +55,14 @@ class SpringSettingsIT {
     @Test
     void only_without_its_cache_the_load_balancer_drops_an_instance_with_the_next_poll() {
         String poll = "eureka.client.registry-fetch-interval-seconds=1";
-        try (RollcallProcess node = RollcallProcess.start();
+        try (RollcallProcess node = new RollcallProcess().started();
                 SpringClient cached = SpringClient.withDefaults(node.serviceUrl(), "cached", List.of(poll));
                 SpringClient direct = SpringClient.withDefaults(
                         node.serviceUrl(), "direct", List.of(poll, "spring.cloud.loadbalancer.cache.enabled=false"))) {
-            InstanceShapes.register(node, "ORDERS", "o-1");
+            InstanceShapes.register(node.eureka(), "ORDERS", "o-1");
             Eventually.until(() -> chosen(direct) != null && chosen(cached) != null);
 
-            node.delete("apps/ORDERS/o-1");
+            node.eureka().delete("apps/ORDERS/o-1");
 
             Eventually.until(() -> chosen(direct) == null);
             assertThat(chosen(cached)).as("kept for 35 s").isNotNull();
@@ -74,6 +74,6 @@ class SpringSettingsIT {
     }
 
     private static boolean shows(RollcallProcess node) {
-        return node.get("apps/MOVES").status() == 200;
+        return node.eureka().get("apps/MOVES").status() == 200;
     }
 }

@@ -1,0 +1,75 @@
+package io.rollcall.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.server.system.clients.spring.SpringClient;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** The few tests of the real jar that each build runs: three processes replicate, serve Spring, and survive a kill. */
+class JarIT {
+    private static final Duration LEASE = Duration.ofHours(1);
+
+    @AutoClose
+    private static ProcessCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        cluster = new ProcessCluster(folder).persistent().start();
+    }
+
+    private static void awaitEverywhere(String id, boolean isShown) {
+        cluster.nodes.forEach(node -> Eventually.asserted(
+                () -> assertThat(node.shows(id)).as("%s at %s", id, node).isEqualTo(isShown)));
+    }
+
+    @Test
+    void a_registration_and_a_cancel_reach_all_nodes() {
+        FleetInstance instance = FleetInstance.of("replicated", LEASE);
+
+        assertThat(instance.register(cluster.a)).isEqualTo(204);
+        awaitEverywhere(instance.id(), true);
+        assertThat(instance.renew(cluster.b)).isEqualTo(200);
+
+        assertThat(instance.cancel(cluster.c)).isEqualTo(200);
+        awaitEverywhere(instance.id(), false);
+    }
+
+    @Test
+    void a_spring_application_registers_finds_an_instance_of_another_node_and_cancels() {
+        cluster.b.post("/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "o-1")).expect(204);
+
+        try (SpringClient shop =
+                SpringClient.start(cluster.a.serviceUrl(), "shop", SpringClient.Transport.REST_TEMPLATE)) {
+            awaitEverywhere("shop-1", true);
+            ServiceInstance found =
+                    Eventually.present("the orders", () -> shop.discovery().getInstances("orders").stream()
+                            .findAny());
+            assertThat(found.getUri()).hasToString("http://o-1.example:8080");
+        }
+        awaitEverywhere("shop-1", false);
+    }
+
+    @Test
+    void a_persistent_write_survives_a_kill_of_all_nodes() {
+        LedgerEntry entry = new LedgerEntry("kept", 1);
+        entry.awaitPut(cluster.a);
+
+        cluster.nodes.forEach(RollcallProcess::kill);
+        cluster.start();
+
+        Eventually.until(
+                "a consistent read", () -> entry.readConsistently(cluster.b).isGood());
+        assertThat(LedgerEntry.awaitEqual(cluster.nodes)).containsExactly(Map.entry("kept", entry));
+    }
+}
