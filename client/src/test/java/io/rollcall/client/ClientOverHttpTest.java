@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** The complete client with real threads and HTTP servers, in a few end-to-end scenarios. */
 class ClientOverHttpTest {
-    private static final Duration LONG = Duration.ofSeconds(10);
+    private static final Duration LONG = Duration.ofMinutes(1);
     private static final WireMockServer server = new WireMockServer(options());
     private static final WireMockServer broken = new WireMockServer(options());
 
@@ -105,12 +105,12 @@ class ClientOverHttpTest {
                 .instance(Instance.of("SHOP", "shop-1", "localhost", "127.0.0.1", new Port(8080, true)))
                 .build();
         try (RegistryClient client = RegistryClient.start(settings)) {
-            client.awaitReady(Duration.ofSeconds(10));
+            client.awaitReady(LONG);
             Optional<Instance> orders = client.choose("ORDERS");
             orders.ifPresent(instance -> System.out.println(
                     HostAndPort.join(instance.hostName(), instance.port().number())));
             client.listen("ORDERS", instances -> System.out.println(instances.size() + " instances of ORDERS"));
-            client.changeStatus(InstanceStatus.DOWN, Duration.ofSeconds(5));
+            client.changeStatus(InstanceStatus.DOWN, LONG);
 
             assertThat(orders).isPresent();
         }

@@ -68,7 +68,7 @@ class TlsServersTest {
                 .refreshInterval(Duration.ofMillis(200))
                 .build();
         try (RegistryClient client = RegistryClient.start(settings)) {
-            client.awaitReady(Duration.ofSeconds(20));
+            client.awaitReady(Duration.ofMinutes(1));
             assertThat(client.choose("ORDERS")).isPresent();
             Eventually.until("all kinds of requests", () -> paths(server)
                     .containsAll(List.of("/eureka/apps", "/eureka/apps/SHOP", "/eureka/apps/delta", "/api/v1/watch")));

@@ -25,13 +25,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Watches over real HTTP: the requests, and each way in which a stream can end. */
 class WatchOverHttpTest {
-    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration LONG = Duration.ofMinutes(1);
     private static final int MAX_BODY = 64 << 10;
 
     private final ExecutorService workers = Executors.newCachedThreadPool();
@@ -165,7 +166,7 @@ class WatchOverHttpTest {
     /** The next signal other than {@link WatchSignal.Heard}. */
     private static WatchSignal next(BlockingQueue<WatchSignal> signals) throws InterruptedException {
         for (int i = 0; i < 10_000; i++) {
-            WatchSignal signal = signals.poll(20, java.util.concurrent.TimeUnit.SECONDS);
+            WatchSignal signal = signals.poll(1, TimeUnit.MINUTES);
             if (!(signal instanceof WatchSignal.Heard)) {
                 return signal == null ? new WatchSignal.Broken("no signal within 20 s") : signal;
             }

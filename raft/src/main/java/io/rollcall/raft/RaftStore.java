@@ -49,7 +49,7 @@ public final class RaftStore implements PersistentStore {
     private final EntryTable table;
     private final CallerLoop loop = new CallerLoop("raft-proposals");
 
-    private final EngineSupervisor supervisor;
+    final EngineSupervisor supervisor;
     private final Proposals proposals;
     private final AtomicLong proposed = new AtomicLong();
 
@@ -73,6 +73,10 @@ public final class RaftStore implements PersistentStore {
 
     @Override
     public CompletableFuture<ProposeResult> propose(Command command) {
+        return propose(command, timeLimit());
+    }
+
+    CompletableFuture<ProposeResult> propose(Command command, Duration within) {
         proposed.incrementAndGet();
         Optional<ProposeResult> refusal = refusal(command);
         if (refusal.isPresent()) {
@@ -85,7 +89,7 @@ public final class RaftStore implements PersistentStore {
             return CompletableFuture.completedFuture(new Refused(String.valueOf(tooLarge.getMessage())));
         }
         supervisor.wake();
-        return proposals.propose(bytes, timeLimit());
+        return proposals.propose(bytes, within);
     }
 
     private Optional<ProposeResult> refusal(Command command) {
@@ -116,6 +120,10 @@ public final class RaftStore implements PersistentStore {
 
     @Override
     public CompletableFuture<ProposeResult> barrier() {
+        return barrier(timeLimit());
+    }
+
+    CompletableFuture<ProposeResult> barrier(Duration within) {
         Phase now = supervisor.lifecycle.now();
         Optional<String> refused = now.blocked() ? Optional.of(now.why()) : now.outOfService();
         if (refused.isPresent()) {
@@ -125,7 +133,7 @@ public final class RaftStore implements PersistentStore {
             // A lone node that never had a command has no entries, so the answer needs no barrier.
             case ASLEEP -> CompletableFuture.completedFuture(new ProposeResult.Committed(0, 0));
             case JOINING -> CompletableFuture.completedFuture(new NoQuorum(now.why(), Fate.NEVER_SENT));
-            default -> proposals.barrier(timeLimit()).thenApply(this::barrierResult);
+            default -> proposals.barrier(within).thenApply(this::barrierResult);
         };
     }
 

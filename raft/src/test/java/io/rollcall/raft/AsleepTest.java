@@ -20,7 +20,7 @@ class AsleepTest {
             RaftStore store = stores.start("a");
 
             assertThat(store.status().state()).isEqualTo(State.ASLEEP);
-            assertThat(store.barrier().join()).isEqualTo(new ProposeResult.Committed(0, 0));
+            assertThat(Stores.barrier(store)).isEqualTo(new ProposeResult.Committed(0, 0));
             assertThat(stores.directory("a")).doesNotExist();
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !before.contains(thread))

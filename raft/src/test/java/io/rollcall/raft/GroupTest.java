@@ -28,13 +28,20 @@ import io.rollcall.raft.entry.ProposeResult.NoQuorum;
 import io.rollcall.raft.group.GroupSurvey;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.RaftEnvironment;
+import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.write.BatchSubmitter;
+import io.rollcall.raft.write.Proposals;
+import io.rollcall.raft.write.WriteResult;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +65,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three members in one process, each with its own engine and directory. */
 @Tag("system")
 class GroupTest {
-    /** Two seconds, and a margin for a busy machine. */
-    private static final Duration WITHIN_TWO_SECONDS = Duration.ofMillis(2_500);
 
     private final Path directory;
 
@@ -68,22 +73,24 @@ class GroupTest {
     }
 
     @Test
-    void any_member_takes_writes_and_shows_what_it_has_answered_for() {
+    void any_member_takes_writes_and_shows_each_write_that_it_has_confirmed() {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             RaftStore follower = stores.follower();
             Committed done = committed(follower, register("x"));
 
             assertThat(entry(follower, "x").version()).isEqualTo(done.version());
-            assertThat(propose(follower, Command.update(Stores.instance("x"), Expected.version(99))))
+            assertThat(Stores.patiently(follower, Command.update(Stores.instance("x"), Expected.version(99)))
+                            .join())
                     .isEqualTo(new ProposeResult.Conflict(done.version()));
-            assertThat(propose(follower, new Command.Cancel(key("nobody"), Expected.ANYTHING)))
+            assertThat(Stores.patiently(follower, new Command.Cancel(key("absent"), Expected.ANYTHING))
+                            .join())
                     .isEqualTo(new ProposeResult.Missing());
             for (RaftStore store : stores.all()) {
-                assertThat(store.barrier().join()).isInstanceOf(ProposeResult.Committed.class);
+                assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
                 assertThat(entry(store, "x").version()).isEqualTo(done.version());
                 assertThat(store.status().members()).hasSize(3);
                 assertThat(store.status().leader()).isNotNull();
-                assertThat(store.status().reachesMajority()).isTrue();
+                await(() -> store.status().reachesMajority());
             }
         }
     }
@@ -114,13 +121,20 @@ class GroupTest {
                     .filter(id -> !id.equals(last.status().self()))
                     .forEach(stores::stop);
 
+            ManualLoop loop = new ManualLoop();
+            Proposals proposals = new Proposals(
+                    loop, RaftEnvironment.of(loop, new SecureRandom()), new BatchSubmitter(loop, last.supervisor));
             for (int i = 0; i < 3; i++) {
-                long start = System.nanoTime();
-                CompletableFuture<ProposeResult> read = last.barrier();
-                assertThat(propose(last, register("lost"))).isInstanceOf(NoQuorum.class);
-                assertThat(read.join()).isInstanceOf(ProposeResult.NoQuorum.class);
-                assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WITHIN_TWO_SECONDS);
+                CompletableFuture<WriteResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
+                CompletableFuture<ProposeResult> write =
+                        proposals.propose(BatchCodec.command(register("lost")), RaftSettings.TIME_LIMIT);
+                loop.advance(Duration.ofSeconds(2));
+                assertThat(write).isCompletedWithValueMatching(NoQuorum.class::isInstance);
+                assertThat(read).isCompletedWithValueMatching(WriteResult.Failed.class::isInstance);
             }
+            CompletableFuture<ProposeResult> read = last.barrier();
+            assertThat(propose(last, register("lost"))).isInstanceOf(NoQuorum.class);
+            assertThat(read.join()).isInstanceOf(NoQuorum.class);
             await(() -> last.status().leader() == null);
             assertThat(propose(last, register("never")))
                     .isInstanceOfSatisfying(
@@ -159,7 +173,7 @@ class GroupTest {
     private static List<ProposeResult> written(RaftStore leader, byte[] batch) {
         EngineClient client = leader.engine().orElseThrow().client();
         RaftClientReply reply = client.write(client.self(), client.nextCall(), batch)
-                .orTimeout(20, TimeUnit.SECONDS)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
         return BatchCodec.readResults(reply.getMessage().getContent().asReadOnlyByteBuffer());
     }
@@ -246,14 +260,14 @@ class GroupTest {
             awaitSeq(joiner, 60);
             await(joiner, State.RUNNING);
             committed(joiner, register("by the new one"));
-            assertThat(joiner.status().members()).hasSize(4);
+            await(() -> joiner.status().members().size() == 4);
 
             String removed = stores.other(leader).status().self();
             assertThat(leader.remove(removed).join()).isInstanceOf(MembershipResult.Done.class);
-            assertThat(leader.status().members())
+            Eventually.asserted(() -> assertThat(leader.status().members())
                     .extracting(MemberAt::id)
                     .hasSize(3)
-                    .doesNotContain(removed);
+                    .doesNotContain(removed));
             assertThat(leader.remove("nobody").join()).isInstanceOf(MembershipResult.Refused.class);
             committed(leader, register("after"));
             Eventually.until(
@@ -277,7 +291,7 @@ class GroupTest {
     }
 
     @Test
-    void leadership_goes_to_whom_it_is_given() {
+    void the_leader_hands_over_to_the_named_member() {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             RaftStore follower = stores.follower();
             String id = follower.status().self();
@@ -301,7 +315,7 @@ class GroupTest {
     }
 
     @Test
-    void a_leader_without_room_tells_those_who_forward_to_it() {
+    void a_leader_with_a_full_disk_refuses_forwarded_writes() {
         Set<String> full = ConcurrentHashMap.newKeySet();
         Stores stopped = new Stores(directory, 3)
                 .withDisk(path -> full.contains(String.valueOf(path.getFileName())) ? 1 : Long.MAX_VALUE);
@@ -310,14 +324,14 @@ class GroupTest {
             committed(follower, register("x"));
             full.add(stores.leader().status().self());
             await(() -> propose(follower, register("y")) instanceof ProposeResult.DiskFull);
-            assertThat(follower.barrier().join()).isInstanceOf(ProposeResult.Committed.class);
+            assertThat(Stores.barrier(follower)).isInstanceOf(ProposeResult.Committed.class);
             full.clear();
             await(() -> propose(follower, register("y")) instanceof Committed);
         }
     }
 
     @Test
-    void a_node_of_its_own_grows_into_a_group() {
+    void a_lone_node_grows_into_a_group() {
         List<Member> members = Stores.freeMembers(3);
         try (Stores stores = new Stores(directory, members)) {
             committed(stores.start("n0", List.of()), register("x"));
@@ -370,7 +384,7 @@ class GroupTest {
     }
 
     @Test
-    void a_majority_that_holds_nothing_begins_no_group_without_the_one_who_may_hold_everything() {
+    void an_empty_majority_forms_no_group_without_the_member_that_may_have_data() {
         List<Member> members = Stores.freeMembers(3);
         try (Stores stores = new Stores(directory, members)) {
             committed(stores.start("n0", List.of()), register("x"));
@@ -391,7 +405,7 @@ class GroupTest {
     }
 
     @Test
-    void a_member_whose_log_alone_is_gone_has_no_voice_until_it_has_asked() throws IOException {
+    void a_member_that_lost_only_its_log_has_no_vote_until_it_has_asked_the_group() throws IOException {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             String late = stores.follower().status().self();
             stores.stop(late);
@@ -443,7 +457,7 @@ class GroupTest {
     }
 
     @Test
-    void who_may_not_be_configured_may_not_be_added() {
+    void an_add_has_the_same_checks_as_the_settings() {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             RaftStore leader = stores.leader();
             String taken = stores.members().get(0).address();

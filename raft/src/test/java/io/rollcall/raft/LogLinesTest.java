@@ -14,11 +14,13 @@ import io.rollcall.raft.group.GroupSurvey;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Expected trouble is one line in plain words. Only a bug has a stack trace. */
+@Tag("system")
 class LogLinesTest {
     private final Path directory;
 

@@ -36,10 +36,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without other members: a group of one with a durable log. */
+@Tag("system")
 class LoneStoreTest {
     private final Path directory;
 
@@ -48,7 +50,7 @@ class LoneStoreTest {
     }
 
     @Test
-    void what_was_committed_is_there_after_a_restart() {
+    void committed_entries_survive_a_restart() {
         try (Stores stores = new Stores(directory)) {
             Committed first = committed(stores.start("a"), register("x"));
             assertThat(first).isEqualTo(new Committed(1, 1));
@@ -59,7 +61,7 @@ class LoneStoreTest {
 
             RaftStore again = stores.start("a");
             assertThat(again.status().state()).isNotEqualTo(State.ASLEEP);
-            assertThat(again.barrier().join()).isEqualTo(new ProposeResult.Committed(0, 2));
+            assertThat(Stores.barrier(again)).isEqualTo(new ProposeResult.Committed(0, 2));
             assertThat(entry(again, "x").instance()).isEqualTo(Stores.instance("x"));
             assertThat(entry(again, "x").override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             assertThat(again.status().role()).isEqualTo(Role.LEADER);
@@ -84,7 +86,7 @@ class LoneStoreTest {
             RaftStore store = stores.start("a");
             committed(store, register("first"));
             List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 2_000)
-                    .mapToObj(i -> store.propose(register("i" + i)))
+                    .mapToObj(i -> Stores.patiently(store, register("i" + i)))
                     .toList();
             answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
 
@@ -121,14 +123,14 @@ class LoneStoreTest {
             stores.stop("a");
 
             RaftStore again = stores.start("a");
-            again.barrier().join();
+            Stores.barrier(again);
             assertThat(again.status().seq()).isEqualTo(121);
             assertThat(again.status().entries()).isEqualTo(1);
         }
     }
 
     @Test
-    void a_snapshot_shortens_the_log_while_nobody_writes() throws Exception {
+    void a_snapshot_shortens_an_idle_log() throws Exception {
         try (Stores stores = new Stores(directory)) {
             committed(stores.start("a"), register("before"));
             // A new term begins a new file.
@@ -173,7 +175,7 @@ class LoneStoreTest {
             usable.set(1L << 20);
             await(() -> propose(store, register("y")) instanceof DiskFull);
             assertThat(store.get(key("x"))).isNotNull();
-            assertThat(store.barrier().join()).isInstanceOf(ProposeResult.Committed.class);
+            assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
             assertThat(store.status().disk().isNearlyFull()).isTrue();
 
             usable.set(1L << 30);
@@ -203,7 +205,7 @@ class LoneStoreTest {
     }
 
     @Test
-    void an_engine_that_closed_by_itself_is_started_again_and_nobody_sees_the_entries_go_back() {
+    void a_closed_engine_restarts_and_readers_see_no_older_state() {
         try (Stores stores = new Stores(directory)) {
             RaftStore store = stores.start("a");
             committed(store, register("x"));
@@ -234,7 +236,7 @@ class LoneStoreTest {
     }
 
     @Test
-    void a_closed_store_refuses_and_answers_everybody() {
+    void a_closed_store_refuses_all_requests() {
         Stores stores = new Stores(directory);
         RaftStore store = stores.start("a");
         committed(store, register("x"));
@@ -260,7 +262,7 @@ class LoneStoreTest {
     }
 
     @Test
-    void what_would_be_too_large_for_the_log_is_refused_and_the_next_is_committed() {
+    void a_command_that_is_too_large_is_refused_and_the_next_one_is_committed() {
         try (Stores stores = new Stores(directory)) {
             RaftStore store = stores.start("a");
             Vips twice = new Vips("v".repeat(140_000), null);
@@ -273,12 +275,12 @@ class LoneStoreTest {
             committed(store, register("next"));
             stores.stop("a");
 
-            assertThat(stores.start("a").barrier().join()).isEqualTo(new ProposeResult.Committed(0, 2));
+            assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
         }
     }
 
     @Test
-    void a_snapshot_that_comes_to_no_end_leaves_nothing_behind() throws Exception {
+    void a_failed_snapshot_leaves_no_file() throws Exception {
         Path part = directory.resolve("a").resolve("raft-snapshot.part");
         AtomicLong usable = new AtomicLong(Long.MAX_VALUE);
         try (Stores stores = new Stores(directory).withDisk(path -> usable.get())) {
@@ -287,7 +289,7 @@ class LoneStoreTest {
             Path snapshots = stores.settings("a", List.of()).groupDirectory().resolve("sm");
             Stores.delete(snapshots);
             Files.createFile(snapshots);
-            assertThat(store.snapshot()).failsWithin(10, TimeUnit.SECONDS);
+            assertThat(store.snapshot()).failsWithin(1, TimeUnit.MINUTES);
             assertThat(part).doesNotExist();
             Files.delete(snapshots);
             Files.createDirectory(snapshots);
@@ -295,7 +297,7 @@ class LoneStoreTest {
             usable.set(Stores.LIMITS.leastDiskBytes() + 1_000);
             await(() -> store.status().disk().usableBytes() == usable.get());
             assertThat(store.snapshot())
-                    .failsWithin(10, TimeUnit.SECONDS)
+                    .failsWithin(1, TimeUnit.MINUTES)
                     .withThrowableThat()
                     .withMessageContaining("a snapshot may take");
             committed(store, register("y"));
@@ -305,7 +307,7 @@ class LoneStoreTest {
             stores.stop("a");
 
             Files.writeString(part, "a part");
-            assertThat(stores.start("a").barrier().join()).isEqualTo(new ProposeResult.Committed(0, 2));
+            assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
             assertThat(part).doesNotExist();
         }
     }

@@ -30,9 +30,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,12 @@ import org.jspecify.annotations.Nullable;
 public final class Stores implements AutoCloseable {
     static final Limits LIMITS = new Limits(16L << 20, 1_000_000, 1_000_000, 10);
     public static final Duration ELECTION = Duration.ofMillis(300);
+
+    /** The election timeout of a member that must start no election by itself. */
+    public static final Duration NEVER = Duration.ofMinutes(10);
+
+    /** For a request that must succeed. On a busy machine, a disk or an election may outlast the product's limit. */
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     static {
         // Tests run side by side, and an engine whose log one of them closes throws on threads of its own.
@@ -177,6 +184,11 @@ public final class Stores implements AutoCloseable {
                 .findFirst();
     }
 
+    /** The server of a store's running engine. */
+    public static RaftServer server(RaftStore store) {
+        return store.engine().orElseThrow().machine().getServer().join();
+    }
+
     private static boolean takesWrites(Engine engine) {
         return engine.group().leader().filter(engine.client()::isSelf).isPresent();
     }
@@ -207,11 +219,11 @@ public final class Stores implements AutoCloseable {
         Eventually.until("the members reach the expected state", condition);
     }
 
-    public static void await(PersistentStore store, State state) {
+    public static void await(RaftStore store, State state) {
         Eventually.until("the state is " + state, () -> store.status().state() == state);
     }
 
-    public static void awaitSeq(PersistentStore store, long seq) {
+    public static void awaitSeq(RaftStore store, long seq) {
         Eventually.until("the seq is " + seq, () -> store.status().seq() >= seq);
     }
 
@@ -224,6 +236,12 @@ public final class Stores implements AutoCloseable {
         List<Path> found = files(directory, names);
         for (int i = found.size() - 1; i >= 0; i--) {
             Files.delete(found.get(i));
+        }
+    }
+
+    public static void copy(Path from, Path to) throws IOException {
+        for (Path file : files(from, ".*")) {
+            Files.copy(file, to.resolve(from.relativize(file)));
         }
     }
 
@@ -241,7 +259,7 @@ public final class Stores implements AutoCloseable {
     }
 
     /** Returns the entry, and fails if it does not exist. */
-    public static PersistentEntry entry(PersistentStore store, String id) {
+    public static PersistentEntry entry(RaftStore store, String id) {
         return Objects.requireNonNull(store.get(key(id)), id);
     }
 
@@ -253,31 +271,39 @@ public final class Stores implements AutoCloseable {
         return Command.register(instance(id), Expected.ANYTHING);
     }
 
-    public static ProposeResult propose(PersistentStore store, Command command) {
-        return store.propose(command).orTimeout(30, TimeUnit.SECONDS).join();
+    /** Proposes with the product's time limit. */
+    public static ProposeResult propose(RaftStore store, Command command) {
+        return store.propose(command).join();
     }
 
-    public static ProposeResult.Committed committed(PersistentStore store, Command command) {
-        ProposeResult result = propose(store, command);
+    /** Proposes with a time limit that no group with a majority reaches. */
+    public static CompletableFuture<ProposeResult> patiently(RaftStore store, Command command) {
+        return store.propose(command, PATIENCE);
+    }
+
+    public static ProposeResult barrier(RaftStore store) {
+        return store.barrier(PATIENCE).join();
+    }
+
+    /** Commits a command at a store that may still be joining its group, or restarting its engine. */
+    public static ProposeResult.Committed eventually(RaftStore store, Command command) {
+        Eventually.until(
+                "the store takes writes",
+                () -> store.status().state() != State.JOINING && store.status().state() != State.STALLED);
+        return committed(store, command);
+    }
+
+    public static ProposeResult.Committed committed(RaftStore store, Command command) {
+        ProposeResult result = patiently(store, command).join();
         assertThat(result).isInstanceOf(ProposeResult.Committed.class);
         return (ProposeResult.Committed) result;
     }
 
     /** Registers instances whose ids are the prefix and a number from 0 on. */
-    public static void fill(PersistentStore store, String prefix, int count) {
+    public static void fill(RaftStore store, String prefix, int count) {
         for (int i = 0; i < count; i++) {
             committed(store, register(prefix + i));
         }
-    }
-
-    /** Retries a command until it is committed. Useful directly after the loss of a leader. */
-    public static ProposeResult.Committed eventually(PersistentStore store, Command command) {
-        for (int i = 0; i < 20; i++) {
-            if (propose(store, command) instanceof ProposeResult.Committed done) {
-                return done;
-            }
-        }
-        throw new AssertionError("never committed: " + store.status());
     }
 
     @Override

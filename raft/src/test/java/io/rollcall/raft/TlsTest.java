@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that authenticate each other with certificates, and refuse a stranger. */
+@Tag("system")
 public class TlsTest {
     /** On Linux, all of 127.0.0.0/8 is on loopback. */
     private static final String INSIDE = "127.0.0.2";
@@ -49,14 +51,13 @@ public class TlsTest {
     }
 
     @Test
-    void members_with_certificates_agree_and_a_stranger_is_not_heard() throws Exception {
+    void members_with_certificates_agree_and_refuse_a_stranger() throws Exception {
         MutualTls ours = identity(directory, "ours");
         MutualTls strange = identity(directory, "strange");
         try (Stores stores = new Stores(directory, 3).with(ours).startAll()) {
-            // The first handshakes of a new JVM may take longer than a write may.
+
             eventually(stores.follower(), register("x"));
-            stores.leader().transfer("n2").join();
-            await(() -> stores.leader() == stores.get("n2"));
+            stores.eventuallyLeads("n2");
 
             // The stranger knows the cluster's name and a member's address, but has a certificate that it signed
             // itself.
@@ -66,7 +67,7 @@ public class TlsTest {
             await(() -> stranger.status().term() > 0);
             Awaitility.await()
                     .during(Duration.ofSeconds(2))
-                    .atMost(10, TimeUnit.SECONDS)
+                    .atMost(1, TimeUnit.MINUTES)
                     .until(() -> stranger.status().leader() == null);
             committed(stores.leader(), register("y"));
             assertThat(stranger.get(Stores.key("y"))).isNull();

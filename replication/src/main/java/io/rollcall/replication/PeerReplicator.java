@@ -174,7 +174,7 @@ public final class PeerReplicator {
 
     /**
      * Ends this node's outgoing traffic once the peers that answer have taken its writes. A write that was confirmed to
-     * a client may still wait in a lane and would be lost with this process. Requests of peers are still answered.
+     * a client may still wait in an outbox and would be lost with this process. Requests of peers are still answered.
      *
      * @param whenEnded called once, on the loop, with the number of writes not taken by then, summed over the peers
      */
@@ -187,7 +187,7 @@ public final class PeerReplicator {
         writes.flush();
         long now = loop.nanos();
         int left = links.matching(link -> link.isWorthWaitingFor(now)).stream()
-                .mapToInt(link -> link.lane.queued())
+                .mapToInt(link -> link.outbox.queued())
                 .sum();
         if (left == 0
                 || now >= deadline

@@ -25,9 +25,9 @@ public record ReplicatorSettings(
         @Setting(
                         value = "200000",
                         meaning =
-                                "Writes that may wait for one peer; beyond it the lane is dropped, and the peer must pull.")
+                                "Writes that may wait for one peer; beyond it the outbox is dropped, and the peer must pull.")
                 int outboxBound,
-        @Setting(value = "10s", meaning = "How long a peer may take no writes before its lane is dropped.")
+        @Setting(value = "10s", meaning = "How long a peer may take no writes before its outbox is dropped.")
                 Duration outboxAwayAfter,
         @Setting(value = "196608", meaning = "Approximate size of one part of a pull in bytes.") int partBytes) {
 

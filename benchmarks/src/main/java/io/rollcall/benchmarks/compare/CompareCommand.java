@@ -84,7 +84,7 @@ public final class CompareCommand {
         report.fact("flags of each server's JVM", String.join(" ", settings.jvm()));
         report.fact(
                 "rounds",
-                settings.rounds() + " of " + settings.seconds() + " s for each side in turns, who is first"
+                settings.rounds() + " of " + settings.seconds() + " s for each side in turns, with the first side"
                         + " changing; each row has a window of each side before, which does not count");
         report.fact(
                 "warm-up",

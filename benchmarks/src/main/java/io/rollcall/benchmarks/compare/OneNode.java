@@ -171,8 +171,7 @@ final class OneNode implements AutoCloseable {
     }
 
     private void fullReads(String count, PerSide<Server> servers) throws IOException, InterruptedException {
-        String how = "GET of all instances, gzip, nothing changing, so that both answer from what they keep; closed"
-                + " loop";
+        String how = "GET of all instances, gzip, nothing changing, so both answer from their caches; closed" + " loop";
         closed(rateAndCost("full read, " + count + " instances", how), servers, each(Request.full()));
     }
 
@@ -190,7 +189,7 @@ final class OneNode implements AutoCloseable {
                 + (newest
                         ? "fresh: Eureka's read-only cache is off, so that its answers are as new as Rollcall's"
                         : "Eureka as it comes: its answers are up to 30 s old, Rollcall's are not")
-                + (delta ? "; a delta tells of the last 10 s, some 100 changes" : "");
+                + (delta ? "; a delta covers the last 10 s, some 100 changes" : "");
         measure(
                 rateAndCost(what + (newest ? ", fresh" : ", Eureka's up to 30 s old"), how),
                 servers,

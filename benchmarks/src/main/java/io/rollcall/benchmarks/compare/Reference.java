@@ -35,7 +35,7 @@ final class Reference {
             "eureka.server.retention-time-in-m-s-in-delta-queue and delta-retention-timer-interval-in-ms, as"
                     + " Rollcall's delta.retention: else every delta tells for 3 minutes of all that was just registered",
             "eureka.server.use-read-only-response-cache=false where a row says `fresh`, and at node C of the clusters",
-            "in clusters eureka.server.my-url: its peers are told apart from it by their ports, not by host names");
+            "in clusters eureka.server.my-url: it recognizes its own URL by the port, not by the host name");
 
     private static final Map<String, String> SERVER = Map.of(
             "server.address", "127.0.0.1",

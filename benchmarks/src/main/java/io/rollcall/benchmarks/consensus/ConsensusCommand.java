@@ -19,7 +19,7 @@ public final class ConsensusCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         String what = arguments.length == 0 ? "" : arguments[0];
         if (!List.of("writes", "failover", "restart").contains(what)) {
-            throw new IllegalArgumentException("consensus what: writes, failover or restart");
+            throw new IllegalArgumentException("consensus needs one of: writes, failover or restart");
         }
         ConsensusSettings settings =
                 Flags.read(ConsensusSettings.class, List.of(arguments).subList(1, arguments.length), Map.of());

@@ -21,7 +21,7 @@ public final class LoadCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length == 0) {
             throw new IllegalArgumentException(
-                    "load of what: renew, register, full, delta, compare, ways, credentials or builds");
+                    "load needs one of: renew, register, full, delta, compare, ways, credentials or builds");
         }
         LoadSettings settings =
                 Flags.read(LoadSettings.class, List.of(arguments).subList(1, arguments.length), Map.of());

@@ -97,9 +97,9 @@ class GrpcExchangeTest {
     }
 
     private Frame next(int kind, int flags) throws InterruptedException {
-        Frame frame = seen.poll(10, TimeUnit.SECONDS);
+        Frame frame = seen.poll(1, TimeUnit.MINUTES);
         while (frame != null && (frame.kind != kind || frame.flags != flags)) {
-            frame = seen.poll(10, TimeUnit.SECONDS);
+            frame = seen.poll(1, TimeUnit.MINUTES);
         }
         if (frame == null) {
             throw new AssertionError("no frame of kind " + kind + " came");

@@ -124,7 +124,7 @@ public final class PemFile {
             String kind = block.group(1);
             if (kind.endsWith("PRIVATE KEY")) {
                 if (kind.startsWith("ENCRYPTED") || block.group(2).contains("ENCRYPTED")) {
-                    throw unusableKey("has a private key with a password, and nobody is there to type it");
+                    throw unusableKey("has a private key with a password, which is not supported");
                 }
                 try {
                     return PrivateKeys.decode(kind, Base64.getMimeDecoder().decode(block.group(2)));

@@ -82,7 +82,7 @@ final class ReloadedFiles<T> {
         } catch (UnusableFileException unusable) {
             String why = String.valueOf(unusable.getMessage());
             if (!why.equals(reported)) {
-                log.warn("{}. What was read before stays in use", why);
+                log.warn("{}. The previous content stays in use", why);
                 reported = why;
             }
         }

@@ -71,7 +71,7 @@ class TolerantReadingTest {
     }
 
     @Test
-    void what_is_sent_empty_is_not_there() {
+    void an_empty_value_counts_as_absent() {
         Instance read = read("\"securePort\":{\"$\":null,\"@enabled\":false}", "\"lastDirtyTimestamp\":\"\"");
 
         assertThat(read.securePort()).isEqualTo(new Port(0, false));

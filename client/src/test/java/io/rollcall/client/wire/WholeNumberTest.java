@@ -57,7 +57,7 @@ class WholeNumberTest {
                 "9223372036854775808.0",
                 "1e19",
             })
-    void what_is_no_number_or_too_large_is_empty(String text) {
+    void text_that_is_no_number_or_too_large_gives_no_value(String text) {
         assertThat(WholeNumber.read(text, RoundingMode.FLOOR)).isEmpty();
     }
 

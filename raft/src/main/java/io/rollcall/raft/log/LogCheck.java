@@ -46,8 +46,7 @@ public final class LogCheck {
         // engine was killed before it stored anything.
         boolean begun = current.stream().anyMatch(file -> !file.toString().endsWith(".tmp"));
         if ((begun || applied >= 0) && !current.contains(vote.path())) {
-            throw new DamagedStoreException(
-                    "the file " + vote.path() + " is missing, which says for whom this member has voted");
+            throw new DamagedStoreException("the file " + vote.path() + " is missing. It records this member's vote");
         }
         long snapshot = snapshotIndex();
         List<LogFile> files = purged(LogFile.in(directory), snapshot);
@@ -84,7 +83,7 @@ public final class LogCheck {
         long term = Math.max(
                 lastTerm,
                 votedUpTo.orElseThrow(() -> new DamagedStoreException("the file " + vote.path()
-                        + " is cut off, which says for whom this member has voted: the disk was full. Empty the node's data"
+                        + " is cut off because the disk was full. It records this member's vote. Empty the node's data"
                         + " directory, and it joins its group anew")));
         vote.write(term, self);
         repairs.add("wrote " + vote.path() + " anew, which was cut off: no vote is given before term " + (term + 1));

@@ -11,8 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
@@ -21,10 +19,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +34,6 @@ final class EntryAppender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(EntryAppender.class);
 
     private static final int MAX_REQUEST_BYTES = 1 << 20;
-    private static final int MAX_UNANSWERED_BYTES = 4 << 20;
 
     /** Older entries than these may be no longer in memory. */
     private static final int RECENT = 100;
@@ -46,12 +41,9 @@ final class EntryAppender extends LogAppenderBase {
     /** A heartbeat that cannot be sent stays due. */
     private static final long MIN_PAUSE_MILLIS = 10;
 
-    private static final long NONE = Long.MAX_VALUE;
-
     private final MemberRpc rpc;
     private final MemberLink link;
     private final AtomicLong calls = new AtomicLong();
-    private final AtomicLong unansweredBytes = new AtomicLong();
     /** Wakes this appender's own thread. */
     private final Semaphore work = new Semaphore(0);
     /** Held while something is sent, so that the follower gets the entries in their order. */
@@ -62,6 +54,7 @@ final class EntryAppender extends LogAppenderBase {
     private volatile boolean isFlowing;
 
     private final SendingRounds rounds;
+    private final AppendRequests requests;
     private final SnapshotSender snapshots;
     private final CommitNotices commits;
     private final LeaderDisk disk;
@@ -79,7 +72,8 @@ final class EntryAppender extends LogAppenderBase {
         this.commits = new CommitNotices(this, link);
         this.disk = new LeaderDisk(server, follower.getId());
         this.rounds = new SendingRounds(follower, server.getRaftLog());
-        this.snapshots = new SnapshotSender(this, link, rounds, work::release);
+        this.requests = new AppendRequests(this, link, rounds);
+        this.snapshots = new SnapshotSender(this, link, rounds);
     }
 
     CommitNotices commits() {
@@ -169,6 +163,16 @@ final class EntryAppender extends LogAppenderBase {
         }
     }
 
+    /** Makes this appender's own thread look for work. */
+    void wake() {
+        work.release();
+    }
+
+    /** Lets no other thread send entries until the own thread has checked the connection. */
+    void interruptFlow() {
+        isFlowing = false;
+    }
+
     /** Whether the follower is being added to the group, and has no vote yet. */
     boolean isJoining() {
         return getLeaderState().isFollowerBootstrapping(getFollower());
@@ -237,7 +241,7 @@ final class EntryAppender extends LogAppenderBase {
         long next = getFollower().getNextIndex();
         if (rounds.takeProbe() || getHeartbeatWaitTimeMs() <= 0) {
             resetHeartbeatTrigger();
-            send(List.of(), getPrevious(next));
+            requests.send(List.of(), getPrevious(next));
             return true;
         }
         // A follower that waits for a single write applies it while the leader does. With more writes, the news of the
@@ -246,7 +250,7 @@ final class EntryAppender extends LogAppenderBase {
             commits.tellAll();
         }
         long end = getRaftLog().getNextIndex();
-        if (next >= end || !isFlowing || !rounds.maySendEntries() || unansweredBytes.get() >= MAX_UNANSWERED_BYTES) {
+        if (next >= end || !isFlowing || !rounds.maySendEntries() || requests.isFull()) {
             return false;
         }
         TermIndex previous = getPrevious(next);
@@ -254,7 +258,7 @@ final class EntryAppender extends LogAppenderBase {
             work.release();
             return false;
         }
-        send(entries(next, end), previous);
+        requests.send(entries(next, end), previous);
         return true;
     }
 
@@ -290,108 +294,6 @@ final class EntryAppender extends LogAppenderBase {
         return previous == null && entries.isEmpty()
                 ? request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build()
                 : request;
-    }
-
-    private void send(List<LogEntryProto> entries, @Nullable TermIndex previous) {
-        AppendEntriesRequestProto request = request(entries, previous);
-        byte[] bytes = request.toByteArray();
-        getFollower().updateLastRpcSendTime(entries.isEmpty());
-        long first = NONE;
-        if (!entries.isEmpty()) {
-            first = entries.get(0).getIndex();
-            getFollower().updateNextIndex(first + entries.size());
-        }
-        commits.sent(request);
-        long before = previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex();
-        boolean isAtEnd = before + entries.size() + 1 >= getRaftLog().getNextIndex();
-        Sent sent = new Sent(
-                rounds.current(),
-                getFollower().getMatchIndex(),
-                before,
-                first,
-                isAtEnd,
-                bytes.length,
-                Timestamp.currentTime());
-        unansweredBytes.addAndGet(sent.bytes);
-        CompletableFuture<?> unused = link.request(MemberCall.APPEND.kind(), bytes)
-                .whenComplete((answer, failure) -> receive(sent, answer, failure));
-    }
-
-    /**
-     * @param matched what the follower had confirmed by then
-     * @param previous index of the entry that the follower must have; -1 if there is none
-     * @param first index of the first entry; {@link #NONE} for a heartbeat
-     * @param isAtEnd whether the log had no further entry
-     */
-    private record Sent(int round, long matched, long previous, long first, boolean isAtEnd, int bytes, Timestamp at) {}
-
-    private void receive(Sent sent, byte @Nullable [] answer, @Nullable Throwable failure) {
-        unansweredBytes.addAndGet(-sent.bytes);
-        try {
-            if (answer == null) {
-                // The own thread goes on when the next heartbeat is due.
-                isFlowing = false;
-                if (sent.first != NONE) {
-                    rounds.lost(sent.round, sent.first);
-                }
-                log.debug("no answer from {}", getFollowerId(), failure);
-                return;
-            }
-            receive(sent, AppendEntriesReplyProto.parseFrom(answer));
-        } catch (InvalidProtocolBufferException | RuntimeException failed) {
-            log.warn("an answer of the member {} cannot be used: {}", getFollowerId(), failed.getMessage());
-        }
-    }
-
-    private void receive(Sent sent, AppendEntriesReplyProto reply) {
-        FollowerInfo follower = getFollower();
-        // The engine gives a new member up if this time stands still, so only its progress counts.
-        if (!isJoining()) {
-            follower.updateLastRpcResponseTime();
-        }
-        follower.updateLastRespondedAppendEntriesSendTime(sent.at);
-        if (reply.getResult() == AppendResult.SUCCESS) {
-            accepted(sent, reply);
-        } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
-            rounds.refused(sent.round, sent.matched, reply);
-            work.release();
-        } else if (onFollowerTerm(reply.getTerm())) {
-            return;
-        }
-        getLeaderState().onAppendEntriesReply(this, reply);
-        notifyLogAppender();
-    }
-
-    private void accepted(Sent sent, AppendEntriesReplyProto reply) {
-        FollowerInfo follower = getFollower();
-        rounds.accepted(sent.round);
-        // A heartbeat shows that the logs are equal up to its previous entry, but not that the follower has forced
-        // them. Its committed entries are on the disks of a majority anyway.
-        long committed = Math.min(Math.max(sent.previous, reply.getMatchIndex()), reply.getFollowerCommit());
-        getLeaderState().onFollowerCommitIndex(follower, committed);
-        boolean hasMore = follower.updateMatchIndex(Math.max(reply.getMatchIndex(), committed));
-        if (isJoining()) {
-            staged(sent, hasMore);
-        }
-        if (hasMore) {
-            getLeaderState().onFollowerSuccessAppendEntries(follower);
-            commits.tellAwaited();
-        }
-    }
-
-    /**
-     * Lets the engine give a new member its vote once that one keeps up. The engine alone would do so with 1,000 entries
-     * to go, and writes that need this vote would wait for them.
-     */
-    private void staged(Sent sent, boolean hasMore) {
-        FollowerInfo follower = getFollower();
-        boolean isLevel = sent.isAtEnd && follower.getMatchIndex() >= sent.previous;
-        if (hasMore || isLevel) {
-            follower.updateLastRpcResponseTime();
-        }
-        if (isLevel && sent.at.elapsedTimeMs() <= getServer().properties().maxRpcTimeoutMs()) {
-            follower.setAttemptedToInstallSnapshot();
-        }
     }
 
     /** Tells the follower what is committed, unless it knows. */

@@ -28,7 +28,7 @@ public final class Peers {
     public static Member member(RaftPeer peer) {
         if (!hasAddress(peer)) {
             throw new IllegalArgumentException(
-                    peer.getId() + " is a group of its own, which nobody can join: give it raft.members first");
+                    peer.getId() + " runs alone, so no member can join it: give it raft.members first");
         }
         return Member.at(peer.getId().toString(), peer.getAddress());
     }

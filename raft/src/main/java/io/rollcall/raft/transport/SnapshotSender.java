@@ -25,19 +25,17 @@ final class SnapshotSender {
     private final EntryAppender appender;
     private final MemberLink link;
     private final SendingRounds rounds;
-    private final Runnable wake;
     private @Nullable SnapshotTransfer transfer;
     private Timestamp notBefore = Timestamp.currentTime();
     private int transfers;
     /** A new member begins with the snapshot, which is mostly smaller than the log. */
     private boolean isWanted;
 
-    /** @param wake makes the appender's thread call {@link #advance} again */
-    SnapshotSender(EntryAppender appender, MemberLink link, SendingRounds rounds, Runnable wake) {
+    SnapshotSender(EntryAppender appender, MemberLink link, SendingRounds rounds) {
         this.appender = appender;
         this.link = link;
         this.rounds = rounds;
-        this.wake = wake;
+
         this.isWanted = appender.isJoining();
     }
 
@@ -55,7 +53,7 @@ final class SnapshotSender {
                     return true;
                 }
                 transfers++;
-                running = new SnapshotTransfer(appender, link, snapshot, wake);
+                running = new SnapshotTransfer(appender, link, snapshot);
                 transfer = running;
             }
             if (!running.advance()) {
@@ -64,7 +62,7 @@ final class SnapshotSender {
             isWanted = false;
             rounds.begin(running.index() + 1);
             // A newer snapshot may have purged the next entries meanwhile.
-            wake.run();
+            appender.wake();
         } catch (IOException | RuntimeException failed) {
             notBefore = Timestamp.currentTime().addTimeMs(PAUSE_MILLIS);
             if (appender.isRunning()) {

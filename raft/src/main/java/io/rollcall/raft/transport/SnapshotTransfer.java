@@ -34,7 +34,6 @@ final class SnapshotTransfer implements Closeable {
 
     private final EntryAppender appender;
     private final MemberLink link;
-    private final Runnable answered;
     private final SnapshotInfo snapshot;
     private final FileInfo file;
     /** Keeps the file open, so the transfer goes on if a newer snapshot replaces it. */
@@ -44,12 +43,10 @@ final class SnapshotTransfer implements Closeable {
     private int parts;
     private boolean isAllSent;
 
-    /** @param answered called by another thread after each answer or failure */
-    SnapshotTransfer(EntryAppender appender, MemberLink link, SnapshotInfo snapshot, Runnable answered)
-            throws IOException {
+    SnapshotTransfer(EntryAppender appender, MemberLink link, SnapshotInfo snapshot) throws IOException {
         this.appender = appender;
         this.link = link;
-        this.answered = answered;
+
         this.snapshot = snapshot;
         this.file = snapshot.getFiles().get(0);
         this.reader = FileChunkReader.newInstance(
@@ -79,7 +76,7 @@ final class SnapshotTransfer implements Closeable {
             CompletableFuture<InstallSnapshotReplyProto> answer = MemberAnswers.call(
                     link, MemberCall.INSTALL_SNAPSHOT, nextPart(), InstallSnapshotReplyProto::parseFrom);
             unanswered.add(answer);
-            CompletableFuture<?> unused = answer.whenComplete((reply, failure) -> answered.run());
+            CompletableFuture<?> unused = answer.whenComplete((reply, failure) -> appender.wake());
             appender.getFollower().updateLastRpcSendTime(false);
         }
         return isAllSent && unanswered.isEmpty();

@@ -88,7 +88,7 @@ class DamagedFilesTest {
 
     private long seqAfterStart() {
         RaftStore store = stores.start("a");
-        assertThat(store.barrier().join()).isInstanceOf(ProposeResult.Committed.class);
+        assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
         long seq = store.status().seq();
         committed(store, register("more"));
         return seq;
@@ -230,7 +230,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    void a_mark_of_what_was_applied_that_is_damaged_hides_nothing() throws IOException {
+    void a_damaged_applied_mark_hides_no_entry() throws IOException {
         Path mark = file("raft-applied");
         for (byte[] left : List.of(new byte[0], new byte[12], "once more".getBytes(StandardCharsets.UTF_8))) {
             Files.write(mark, left);
@@ -242,7 +242,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    void a_vote_file_that_is_cut_off_is_written_anew_where_nobody_else_votes() throws IOException {
+    void a_lone_member_rewrites_a_truncated_vote_file() throws IOException {
         Path vote = file("raft-meta").resolveSibling("raft-meta");
         for (String left : List.of("", "votedFor=a\nter", "votedFor=a\nterm=1")) {
             Files.writeString(vote, left);

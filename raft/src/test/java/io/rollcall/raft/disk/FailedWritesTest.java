@@ -50,7 +50,9 @@ class FailedWritesTest {
                     .contains("term="));
             assertThat(Files.readString(vote))
                     .contains("votedFor=" + store.status().self() + "\n")
-                    .containsPattern("term=[" + term + "-9]");
+                    .containsPattern("term=[0-9]+");
+            assertThat(Long.parseLong(Files.readString(vote).replaceAll("(?s).*term=([0-9]+).*", "$1")))
+                    .isGreaterThanOrEqualTo(term);
             assertThat(store.get(key("x"))).as("nothing is hidden meanwhile").isNotNull();
             await(store, State.RUNNING);
             eventually(store, register("y"));
@@ -95,7 +97,7 @@ class FailedWritesTest {
     }
 
     @Test
-    void a_vote_that_is_cut_off_when_the_process_starts_is_refused_for_nobody_knows_how_it_voted() throws IOException {
+    void a_truncated_vote_file_stops_the_start_of_a_group_member() throws IOException {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             String id = stores.follower().status().self();
             committed(stores.leader(), register("x"));
@@ -120,12 +122,12 @@ class FailedWritesTest {
             for (int i = 0; i < 2; i++) {
                 assertThat(store.propose(register("x")))
                         .as("without waiting for an engine that cannot start")
-                        .succeedsWithin(Duration.ofSeconds(5))
+                        .succeedsWithin(Duration.ofMinutes(1))
                         .isInstanceOfSatisfying(ProposeResult.Refused.class, refused -> assertThat(refused.why())
                                 .startsWith(why)
                                 .contains("set data-dir to a directory"));
             }
-            assertThat(store.barrier()).succeedsWithin(Duration.ofSeconds(1)).isInstanceOf(ProposeResult.Refused.class);
+            assertThat(store.barrier()).isCompletedWithValueMatching(ProposeResult.Refused.class::isInstance);
             assertThat(store.status().state()).isEqualTo(State.STALLED);
 
             Files.delete(inTheWay);

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that a member restores from its own files before it learns the commit index from a leader. */
+@Tag("system")
 class LogReplayTest {
     private static final int WRITTEN = 10;
 
@@ -40,13 +42,13 @@ class LogReplayTest {
     }
 
     @Test
-    void what_was_applied_is_there() {
+    void applied_entries_are_restored() {
         assertThat(LogReplay.into(table, group, new Positions(last, before(3)))).isEqualTo(last.getIndex());
         assertThat(table.size()).isEqualTo(WRITTEN);
     }
 
     @Test
-    void what_was_applied_and_not_written_yet_is_missing_and_nothing_before_it() {
+    void only_applied_entries_that_never_reached_the_disk_are_missing() {
         TermIndex unwritten = TermIndex.valueOf(last.getTerm(), last.getIndex() + 2);
 
         assertThat(LogReplay.into(table, group, new Positions(unwritten, before(3))))
@@ -64,7 +66,7 @@ class LogReplayTest {
     }
 
     @Test
-    void nothing_is_there_where_nobody_knows_how_far_it_was_applied() {
+    void without_an_applied_mark_no_entry_is_restored() {
         assertThat(LogReplay.into(table, group, Positions.UNKNOWN)).isNegative();
         assertThat(table.size()).isZero();
     }

@@ -35,23 +35,19 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members whose applied entries are not those of their group. */
+@Tag("system")
 class DivergenceTest {
     private final Path directory;
 
     DivergenceTest(@TempDir Path directory) {
         this.directory = directory;
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        for (Path file : Stores.files(from, ".*")) {
-            Files.copy(file, to.resolve(from.relativize(file).toString()));
-        }
     }
 
     private static void awaitCurrent(RaftStore store) {
@@ -66,7 +62,7 @@ class DivergenceTest {
             stores.stop("n2");
             stores.stop("n1");
             Path old = directory.resolve("old-copy");
-            copy(stores.directory("n1"), old);
+            Stores.copy(stores.directory("n1"), old);
             stores.start("n1");
             eventually(stores.get("n0"), register("forgotten"));
             stores.stopAll();

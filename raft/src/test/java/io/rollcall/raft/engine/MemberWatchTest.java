@@ -16,9 +16,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class MemberWatchTest {
     @Test
     void a_follower_shows_role_reachability_and_lag_of_the_others_and_a_restarted_one_is_stale_until_confirmed(

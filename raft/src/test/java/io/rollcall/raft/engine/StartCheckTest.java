@@ -20,10 +20,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that cannot open its port or its files names the cause. It starts by itself once the cause is gone. */
+@Tag("system")
 class StartCheckTest {
     private final Path directory;
 
@@ -57,7 +59,7 @@ class StartCheckTest {
     }
 
     @Test
-    void a_member_whose_address_is_of_another_machine_is_told_of_raft_bind() {
+    void the_error_for_an_address_of_another_machine_names_raft_bind() {
         // 192.0.2.0/24 is reserved for documentation. Nothing is sent there, because listening on the address fails.
         Member elsewhere =
                 new Member("a", "192.0.2.1", Stores.freeMembers(1).get(0).port());

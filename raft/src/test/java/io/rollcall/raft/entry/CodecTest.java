@@ -92,7 +92,7 @@ class CodecTest {
     }
 
     @Test
-    void what_is_cut_off_anywhere_is_malformed() {
+    void truncated_bytes_are_malformed() {
         byte[] whole = batch();
         for (int length = 0; length < whole.length; length++) {
             ByteBuffer cut = ByteBuffer.wrap(whole, 0, length);

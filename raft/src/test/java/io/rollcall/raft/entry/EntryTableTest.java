@@ -63,7 +63,7 @@ class EntryTableTest {
     }
 
     @Test
-    void what_was_applied_is_known_to_whoever_takes_a_copy() {
+    void a_copy_knows_the_applied_batches() {
         apply(7, 1, Command.register(X, Expected.ANYTHING));
         EntryTable other = new EntryTable();
         other.replace(table.copy());
@@ -87,7 +87,7 @@ class EntryTableTest {
     }
 
     @Test
-    void what_is_so_already_changes_nothing_and_is_not_counted() {
+    void a_command_without_effect_is_not_counted() {
         apply(Command.register(X, Expected.ANYTHING));
         assertThat(apply(Command.register(X, Expected.ANYTHING))).isEqualTo(new Committed(1, 1));
         assertThat(apply(new Command.ClearOverride(KEY, Expected.ANYTHING))).isEqualTo(new Committed(1, 1));
@@ -105,7 +105,7 @@ class EntryTableTest {
     }
 
     @Test
-    void what_is_not_there_can_not_be_changed() {
+    void a_missing_entry_cannot_be_changed() {
         for (Command command : List.of(
                 Command.update(X, Expected.ANYTHING),
                 new Command.Cancel(KEY, Expected.ANYTHING),
@@ -127,7 +127,7 @@ class EntryTableTest {
     }
 
     @Test
-    void listeners_hear_the_copy_and_then_every_change_and_one_that_fails_harms_nobody() {
+    void listeners_get_the_copy_and_each_change_even_if_one_of_them_fails() {
         Heard listener = new Heard();
         AppliedListener failing = new AppliedListener() {
             @Override

@@ -1,5 +1,6 @@
 package io.rollcall.raft.group;
 
+import static io.rollcall.raft.Stores.NEVER;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,12 +17,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The followers' own election timeouts are longer than any test waits. */
+@Tag("system")
 class LostLeaderTest {
-    private static final Duration NEVER = Duration.ofMinutes(10);
 
     private final Stores stores;
 

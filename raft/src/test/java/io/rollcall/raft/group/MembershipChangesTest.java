@@ -22,10 +22,12 @@ import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator reads when the engine refuses a change of the members. */
+@Tag("system")
 class MembershipChangesTest {
     private static String why(MembershipResult result) {
         return ((MembershipResult.Refused) result).why();
@@ -128,7 +130,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void a_change_during_another_one_is_told_to_wait() {
+    void a_change_during_another_one_must_wait() {
         assertThat(why(MembershipChanges.refused(new ReconfigurationInProgressException("conf: 7"))))
                 .startsWith("another change of the members is in progress");
     }

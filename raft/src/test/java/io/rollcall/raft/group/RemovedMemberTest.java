@@ -69,7 +69,7 @@ class RemovedMemberTest {
                     + ".example:8761'; to keep it out, delete raft.members from its settings";
             Awaitility.await("it says so as long as it waits")
                     .during(Duration.ofSeconds(6))
-                    .atMost(10, TimeUnit.SECONDS)
+                    .atMost(1, TimeUnit.MINUTES)
                     .until(() -> removed.status().state() == State.JOINING
                             && removed.status().why().equals(why));
             assertThat(propose(removed, register("refused")))

@@ -1,5 +1,6 @@
 package io.rollcall.raft.group;
 
+import static io.rollcall.raft.Stores.NEVER;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  * n0 leads, and the test watches it for n1. The engine of n1 has an election timeout that is longer than any test, so it
  * starts no election by itself, and gives n2 no vote.
  */
+@Tag("system")
 class SilentLeaderTest {
-    private static final Duration NEVER = Duration.ofMinutes(10);
     /** Long enough that n2 hears the leader in time on a busy machine. */
     private static final Duration OF_VOTER = Duration.ofSeconds(2);
 

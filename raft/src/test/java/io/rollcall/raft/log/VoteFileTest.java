@@ -48,7 +48,7 @@ class VoteFileTest {
     }
 
     @Test
-    void what_is_written_anew_is_whole() throws IOException {
+    void a_rewritten_file_is_complete() throws IOException {
         Files.createDirectories(group.resolve("current"));
         VoteFile file = new VoteFile(group);
 

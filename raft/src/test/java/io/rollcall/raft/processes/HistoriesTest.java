@@ -197,7 +197,7 @@ class HistoriesTest {
 
     @Test
     void stale_reads_that_are_planted_are_found_in_histories() throws Exception {
-        assumeTrue(HISTORIES > MANY, "in the profile only");
+        assumeTrue(HISTORIES > MANY, "needs -Dhistories=11 or more");
         processes.answerReads(Reads.AT_ONCE);
         for (int i = 0; i < MANY; i++) {
             Result result =
@@ -207,6 +207,6 @@ class HistoriesTest {
                 return;
             }
         }
-        throw new AssertionError("nobody noticed stale reads in ten histories");
+        throw new AssertionError("the check found no stale read in ten histories");
     }
 }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Three members as processes, with the text protocol to control them and the links between them. */
 final class Processes implements AutoCloseable {
     /** The answer for a member that does not run. The request certainly had no effect. */
-    static final String NOBODY = "fail";
+    static final String NOT_SENT = "fail";
 
     /** Longer than a store takes for any answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(4);
@@ -94,7 +94,7 @@ final class Processes implements AutoCloseable {
             CompletableFuture<@Nullable String> asked = new CompletableFuture<>();
             waiting.put(number, asked);
             if (process.ended().isDone()) {
-                return NOBODY;
+                return NOT_SENT;
             }
             try {
                 process.say(number + " " + what);
@@ -192,7 +192,7 @@ final class Processes implements AutoCloseable {
         return Awaitility.await().pollInterval(20, TimeUnit.MILLISECONDS).atMost(60, TimeUnit.SECONDS);
     }
 
-    /** The answer; {@link #NOBODY} if the request was not sent; null if the outcome is unknown. */
+    /** The answer; {@link #NOT_SENT} if the request was not sent; null if the outcome is unknown. */
     @Nullable
     String ask(String id, String what) {
         return ask(id, what, PATIENCE);
@@ -201,7 +201,7 @@ final class Processes implements AutoCloseable {
     @Nullable
     String ask(String id, String what, Duration patience) {
         Running one = running.get(id);
-        return one == null ? NOBODY : one.ask(what, patience);
+        return one == null ? NOT_SENT : one.ask(what, patience);
     }
 
     /** Repeats a request until a member has done it. On a busy machine, the first answer may come too late. */
@@ -211,7 +211,7 @@ final class Processes implements AutoCloseable {
 
     Optional<Status> status(String id) {
         return Optional.ofNullable(ask(id, "status", Duration.ofSeconds(1)))
-                .filter(said -> !said.equals(NOBODY))
+                .filter(said -> !said.equals(NOT_SENT))
                 .map(Status::of);
     }
 

@@ -9,7 +9,6 @@ import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +50,7 @@ final class BareFollower implements AutoCloseable {
     private boolean hangs;
 
     BareFollower(Path directory) throws IOException {
-        Stores stores = new Stores(directory, 3).election(Duration.ofMinutes(10));
+        Stores stores = new Stores(directory, 3).election(Stores.NEVER);
         RaftSettings settings = stores.settings("n0", stores.members());
         RaftGroupId id = RaftGroupId.valueOf(settings.groupId());
         EngineSafeguards.install();

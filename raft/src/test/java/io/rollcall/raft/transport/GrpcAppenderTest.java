@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class GrpcAppenderTest {
     /** Otherwise the engine ignores the failure of the stream, and the sender waits for that stream for ever. */
     @Test
@@ -21,8 +23,7 @@ class GrpcAppenderTest {
             RaftStore leader = stores.leader();
             RaftPeerId upgraded =
                     RaftPeerId.valueOf(stores.other(leader).status().self());
-            MemberRpc rpc = MemberRpc.of(
-                    leader.engine().orElseThrow().machine().getServer().join());
+            MemberRpc rpc = MemberRpc.of(Stores.server(leader));
             EntryAppender owner = rpc.appender(upgraded).orElseThrow();
 
             GrpcAppender appender = new GrpcAppender(

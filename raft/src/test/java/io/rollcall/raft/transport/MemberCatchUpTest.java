@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport;
 
+import static io.rollcall.raft.Stores.NEVER;
 import static io.rollcall.raft.Stores.awaitSeq;
 import static io.rollcall.raft.Stores.eventually;
 import static io.rollcall.raft.Stores.register;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members that lack entries get them from the leader n0. The others start no election. */
 @Tag("system")
 class MemberCatchUpTest {
-    private static final Duration NEVER = Duration.ofMinutes(10);
     private static final Duration ELECTION = Duration.ofSeconds(1);
 
     /** The proxy passes on at most 64 KiB after each delay, which is 2 Mbit/s. */
@@ -159,8 +159,7 @@ class MemberCatchUpTest {
         Engine follower = stores.get("n1").engine().orElseThrow();
         Eventually.until(
                 "n1 has had a heartbeat", () -> follower.group().leaderId().isPresent());
-        MemberRpc rpc =
-                MemberRpc.of(leader.engine().orElseThrow().machine().getServer().join());
+        MemberRpc rpc = MemberRpc.of(Stores.server(leader));
         EntryAppender appender = rpc.appender(RaftPeerId.valueOf("n1")).orElseThrow();
         appender.stopAsync().join();
         Eventually.until("n0 is silent", () -> follower.group().leaderSilence().toMillis() > 600);
@@ -181,9 +180,7 @@ class MemberCatchUpTest {
         long term = leader.status().term();
         Path data = stores.directory("n1");
         stores.stop("n1");
-        for (Path file : Stores.files(data, ".*")) {
-            Files.copy(file, copy.resolve("n1").resolve(data.relativize(file)));
-        }
+        Stores.copy(data, copy.resolve("n1"));
         RaftStore member = stores.start("n1");
         long seq = eventually(leader, register("second")).seq();
         awaitSeq(member, seq);

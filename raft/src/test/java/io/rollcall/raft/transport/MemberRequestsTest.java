@@ -14,9 +14,11 @@ import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class MemberRequestsTest {
     private static final byte[] GARBAGE = {127, 0, 127};
     private static final Fingerprint EMPTY =

@@ -2,18 +2,29 @@ package io.rollcall.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.rollcall.raft.ForcedFiles;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
 import io.rollcall.raft.disk.SavedLog;
+import io.rollcall.raft.engine.Engine;
+import io.rollcall.raft.model.MembershipResult;
+import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.raft.transport.link.LinkPort;
+import io.rollcall.raft.transport.link.PlainWire;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -22,19 +33,26 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
  * classes that its comment names.
  */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("system")
 class RatisAssumptionsTest {
     @Nested
     class Follower {
@@ -97,7 +116,7 @@ class RatisAssumptionsTest {
             assertThat(info().getOutstandingOp()).isZero();
         }
 
-        /** EntryAppender, CommitNotices. */
+        /** AppendRequests, CommitNotices. */
         @Test
         void a_heartbeat_commits_up_to_its_previous_entry_and_a_refusal_names_the_next_index() throws IOException {
             answer(follower.entries(1, 0, 5));
@@ -115,7 +134,7 @@ class RatisAssumptionsTest {
                     .containsExactly(6L, 5L, 4L);
         }
 
-        /** EntryAppender, SnapshotTransfer, MemberRequests. */
+        /** AppendRequests, SnapshotTransfer, MemberRequests. */
         @Test
         void an_earlier_term_is_refused_with_the_current_one() throws IOException {
             answer(follower.heartbeat(3));
@@ -220,11 +239,10 @@ class RatisAssumptionsTest {
     @Test
     void a_leader_lets_its_appender_lower_the_match_index_and_send_in_its_term_only(@TempDir Path directory) {
         try (Stores stores = new Stores(directory, 2)) {
-            stores.election(Duration.ofMinutes(10)).start("n1");
+            stores.election(Stores.NEVER).start("n1");
             stores.election(Duration.ofSeconds(2)).start("n0");
             RaftStore leader = stores.leader();
-            RaftServer server =
-                    leader.engine().orElseThrow().machine().getServer().join();
+            RaftServer server = Stores.server(leader);
             EntryAppender appender =
                     MemberRpc.of(server).appender(RaftPeerId.valueOf("n1")).orElseThrow();
             FollowerInfo follower = appender.getFollower();
@@ -241,6 +259,102 @@ class RatisAssumptionsTest {
             stores.stop("n0");
             follower.setSnapshotIndex(RaftLog.INVALID_LOG_INDEX);
             assertThat(follower.getMatchIndex()).isEqualTo(-1);
+        }
+    }
+
+    /** MemberRpc carries each of these messages, and DurableAnswers intercepts them by name for gRPC. */
+    @Test
+    void members_exchange_only_the_known_messages() {
+        assertThat(Stream.of(RaftServerProtocol.class, RaftServerAsynchronousProtocol.class)
+                        .flatMap(protocol -> Stream.of(protocol.getMethods())))
+                .extracting(method -> method.getName() + " " + method.getParameterTypes()[0].getSimpleName())
+                .containsExactlyInAnyOrder(
+                        "appendEntries AppendEntriesRequestProto",
+                        "appendEntriesAsync AppendEntriesRequestProto",
+                        "installSnapshot InstallSnapshotRequestProto",
+                        "readIndexAsync ReadIndexRequestProto",
+                        "requestVote RequestVoteRequestProto",
+                        "startLeaderElection StartLeaderElectionRequestProto");
+    }
+
+    /** MemberRpc forces the vote before it sends the request. */
+    @Test
+    void a_candidate_writes_its_own_vote_before_it_asks_for_others(@TempDir Path directory) throws Exception {
+        try (Stores stores = new Stores(directory, 2).startAll()) {
+            stores.stopAll();
+            Path file = Stores.files(stores.directory("n0"), "raft-meta").get(0);
+            CompletableFuture<String> written = new CompletableFuture<>();
+            AtomicLong term = new AtomicLong();
+            LinkPort.Requests voter = (from, kind, body, answer) -> {
+                try {
+                    if (kind != MemberCall.VOTE.kind()) {
+                        answer.fail("this member only votes");
+                        return;
+                    }
+                    RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(body);
+                    if (!request.getPreVote() && term.compareAndSet(0, request.getCandidateTerm())) {
+                        written.complete(Files.readString(file));
+                    }
+                    answer.send(RequestVoteReplyProto.newBuilder()
+                            .setServerReply(RaftRpcReplyProto.newBuilder()
+                                    .setReplyId(ByteString.copyFromUtf8("n1"))
+                                    .setSuccess(true))
+                            .build()
+                            .toByteArray());
+                } catch (IOException failed) {
+                    written.completeExceptionally(failed);
+                }
+            };
+            InetSocketAddress address = new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), stores.members().get(1).port());
+            LinkPort port = LinkPort.open(address, new PlainWire(), voter, () -> address);
+            try (port) {
+                stores.start("n0");
+                assertThat(written.get()).contains("votedFor=n0", "term=" + term.get());
+            }
+        }
+    }
+
+    /** EntryAppender waits for no new entries by itself. Here, the next heartbeat is due only after minutes. */
+    @Test
+    void the_engine_notifies_the_appender_of_each_new_entry(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2).election(Stores.NEVER)) {
+            RaftStore leader = stores.start("n0", stores.members().subList(0, 1));
+            Stores.committed(leader, Stores.register("alone"));
+            Stores.await(stores.start("n1"), State.JOINING);
+            assertThat(leader.add(stores.members().get(1)).join()).isInstanceOf(MembershipResult.Done.class);
+
+            Stores.fill(leader, "i", 3);
+
+            Stores.awaitSeq(stores.get("n1"), 4);
+        }
+    }
+
+    /** AppendRequests sets that mark once a new member keeps up. MemberAnswers knows the failure by its text. */
+    @Test
+    void a_new_member_gets_no_vote_without_the_mark_of_a_snapshot(@TempDir Path directory) {
+        try (Stores stores = new Stores(directory, 2)) {
+            RaftStore leader = stores.start("n0", stores.members().subList(0, 1));
+            Stores.committed(leader, Stores.register("alone"));
+            Engine engine = leader.engine().orElseThrow();
+            List<RaftPeer> both = Peers.of(stores.settings("n0", stores.members()));
+            CompletableFuture<Throwable> failure = CompletableFuture.supplyAsync(
+                    () -> catchThrowable(() -> {
+                        throw engine.client()
+                                .changeMembers(engine.client().self(), both.subList(0, 1), both)
+                                .getException();
+                    }),
+                    task -> new Thread(task).start());
+            MemberRpc rpc = MemberRpc.of(Stores.server(leader));
+            Eventually.until(() -> rpc.appender(both.get(1).getId()).isPresent());
+            EntryAppender appender = rpc.appender(both.get(1).getId()).orElseThrow();
+
+            appender.getFollower().updateMatchIndex(appender.getRaftLog().getLastCommittedIndex());
+            appender.getFollower().updateLastRpcResponseTime();
+            appender.getLeaderState().onFollowerSuccessAppendEntries(appender.getFollower());
+
+            assertThat(failure.join()).hasMessageEndingWith(" due to NOPROGRESS");
+            assertThat(engine.group().members()).hasSize(1);
         }
     }
 }

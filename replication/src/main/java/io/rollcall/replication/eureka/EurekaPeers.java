@@ -42,7 +42,7 @@ public final class EurekaPeers {
     private volatile boolean compared;
     private volatile List<EurekaPeerView> views = List.of();
 
-    private record Peer(EurekaSender lane, FullComparison comparison) {}
+    private record Peer(EurekaSender sender, FullComparison comparison) {}
 
     public EurekaPeers(
             Replica replica,
@@ -66,13 +66,13 @@ public final class EurekaPeers {
     public void finish(Runnable whenDone) {
         loop.execute(() -> {
             pump();
-            peers.values().forEach(peer -> peer.lane.hurry());
+            peers.values().forEach(peer -> peer.sender.hurry());
             finished(whenDone);
         });
     }
 
     private void finished(Runnable whenDone) {
-        if (peers.values().stream().allMatch(peer -> peer.lane.isIdle())) {
+        if (peers.values().stream().allMatch(peer -> peer.sender.isIdle())) {
             whenDone.run();
         } else if (!stopped) {
             loop.after(FINISH_POLL, () -> finished(whenDone));
@@ -103,14 +103,14 @@ public final class EurekaPeers {
     }
 
     private Peer peer(PeerAddress address) {
-        EurekaSender lane = new EurekaSender(address, replica, transport, loop, random, settings);
-        return new Peer(lane, new FullComparison(lane, replica, transport, loop, settings.mostInstances()));
+        EurekaSender sender = new EurekaSender(address, replica, transport, loop, random, settings);
+        return new Peer(sender, new FullComparison(sender, replica, transport, loop, settings.mostInstances()));
     }
 
     private void removeAllBut(Set<PeerAddress> kept) {
         peers.forEach((address, peer) -> {
             if (!kept.contains(address)) {
-                peer.lane.stop();
+                peer.sender.stop();
                 peer.comparison.stop();
             }
         });
@@ -138,10 +138,10 @@ public final class EurekaPeers {
         for (ClientChange change = changes.poll(); change != null; change = changes.poll()) {
             queuedChanges.decrementAndGet();
             for (Peer peer : peers.values()) {
-                peer.lane.offer(change);
+                peer.sender.offer(change);
             }
         }
-        peers.values().forEach(peer -> peer.lane.pump());
+        peers.values().forEach(peer -> peer.sender.pump());
     }
 
     private void round() {
@@ -155,7 +155,7 @@ public final class EurekaPeers {
         peers.values().forEach(peer -> peer.comparison.round());
         compared |= peers.values().stream().anyMatch(peer -> peer.comparison.hasSucceeded());
         views = peers.values().stream()
-                .map(peer -> peer.lane.view(peer.comparison.view()))
+                .map(peer -> peer.sender.view(peer.comparison.view()))
                 .toList();
     }
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <li>refused: the batch is dropped, because the server would refuse it again
  * </ul>
  *
- * <p>A later heartbeat repairs most lost changes: the server answers 404, and the lane sends the registration. Changes
+ * <p>A later heartbeat repairs most lost changes: the server answers 404, and the sender sends the registration. Changes
  * that heartbeats cannot repair are sent again with the next renewal of the instance. Confined to the loop.
  */
 final class EurekaSender {

@@ -41,7 +41,7 @@ final class FullComparison {
     /** Minimum time between two comparisons. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
 
-    private final EurekaSender lane;
+    private final EurekaSender sender;
     private final Replica replica;
     private final EurekaTransport transport;
     private final Loop loop;
@@ -56,8 +56,8 @@ final class FullComparison {
     private int offered;
     private String failure = "";
 
-    FullComparison(EurekaSender lane, Replica replica, EurekaTransport transport, Loop loop, int mostInstances) {
-        this.lane = lane;
+    FullComparison(EurekaSender sender, Replica replica, EurekaTransport transport, Loop loop, int mostInstances) {
+        this.sender = sender;
         this.replica = replica;
         this.transport = transport;
         this.loop = loop;
@@ -70,27 +70,27 @@ final class FullComparison {
 
     /** Starts a comparison if one is due. To be called regularly. */
     void round() {
-        if (running || stopped || loop.nanos() < notBefore || (hasSucceeded() && !lane.needsComparison())) {
+        if (running || stopped || loop.nanos() < notBefore || (hasSucceeded() && !sender.needsComparison())) {
             return;
         }
         running = true;
-        transport.read(lane.server.address, registry -> loop.execute(() -> began(registry)));
+        transport.read(sender.server.address, registry -> loop.execute(() -> began(registry)));
     }
 
     private void began(EurekaTransport.RegistryCopy registry) {
         if (stopped) {
             return;
         }
-        lane.server.bytesReceived += registry.bytesReceived();
+        sender.server.bytesReceived += registry.bytesReceived();
         if (registry.failure().isEmpty()) {
             compare(registry.instances(), 0, new HashMap<>());
             return;
         }
         if (failures++ == 0) {
-            log.warn("Eureka server {} cannot be read: {}", lane.server.address, registry.failure());
+            log.warn("Eureka server {} cannot be read: {}", sender.server.address, registry.failure());
         }
         failure = registry.failure();
-        lane.server.compared(failure);
+        sender.server.compared(failure);
         pause(Duration.ofNanos(Math.min(FIRST_RETRY.toNanos() << Math.min(failures - 1, 10), LONGEST_RETRY.toNanos())));
     }
 
@@ -161,11 +161,11 @@ final class FullComparison {
         pause(MIN_INTERVAL);
         log.info(
                 "Eureka server {} has {} instances; {} of them are new here, and {} are sent to it",
-                lane.server.address,
+                sender.server.address,
                 all,
                 learned,
                 offered);
-        lane.compared(differences);
+        sender.compared(differences);
     }
 
     void stop() {

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The state of a Eureka server, and what a lane has counted since its creation. Confined to the lane's loop. */
+/** The state of a Eureka server, and what a sender has counted since its creation. Confined to the sender's loop. */
 final class ServerStatus {
     private static final Logger log = LoggerFactory.getLogger(ServerStatus.class);
 

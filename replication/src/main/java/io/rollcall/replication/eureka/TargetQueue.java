@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of changes for one Eureka server, oldest first, with one entry for each instance. A newer change is merged
- * into the queued entry and keeps its place, so an older state is never sent after a newer one. Confined to a lane's
+ * into the queued entry and keeps its place, so an older state is never sent after a newer one. Confined to a sender's
  * loop.
  */
 final class TargetQueue {

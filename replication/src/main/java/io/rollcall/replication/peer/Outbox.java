@@ -54,24 +54,24 @@ public final class Outbox {
     private boolean busy;
     /** Time of the first failed batch since the peer last took one, 0 if it took the last batch. */
     private long stuckSince;
-    /** Whether the lane was dropped since the peer last took a batch. */
+    /** Whether the outbox was dropped since the peer last took a batch. */
     private boolean dropped;
-    /** The last write that the peer must pull because the lane was dropped, 0 if there is none. */
+    /** The last write that the peer must pull because the outbox was dropped, 0 if there is none. */
     private long lostUpTo;
     /** When the first of these writes was accepted. */
     private long lostSince;
 
-    /** @param bound the most writes that may wait; one more drops the lane */
+    /** @param bound the most writes that may wait; one more drops the outbox */
     Outbox(int bound) {
         this.bound = bound;
     }
 
-    /** The effect of a new write on the lane. */
+    /** The effect of a new write on the outbox. */
     enum Offered {
         QUEUED,
         /** It replaced an older write of its key. */
         COALESCED,
-        /** It exceeded the bound: the lane is now empty, and the peer must pull. */
+        /** It exceeded the bound: the outbox is now empty, and the peer must pull. */
         DROPPED
     }
 
@@ -90,7 +90,7 @@ public final class Outbox {
         return result;
     }
 
-    /** Starts a stream for a new incarnation of this node, or after writes that the lane missed and the peer pulls. */
+    /** Starts a stream for a new incarnation of this node, or after writes that the outbox missed and the peer pulls. */
     private void begin(NodeId by, long after) {
         lostUpTo = by.equals(writer) ? lostUpTo : 0;
         writer = by;

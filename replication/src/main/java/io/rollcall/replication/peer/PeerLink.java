@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One configured address: the node there, the state of the link, and the lane to it. */
+/** One configured address: the node there, the state of the link, and the outbox to it. */
 public final class PeerLink {
     private static final Duration FIRST_BACKOFF = Duration.ofMillis(50);
     private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(1);
@@ -16,7 +16,7 @@ public final class PeerLink {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
     public final PeerAddress address;
-    public final Outbox lane;
+    public final Outbox outbox;
     private final Map<String, ClusterView.Traffic> traffic = new TreeMap<>();
 
     private @Nullable NodeId node;
@@ -36,7 +36,7 @@ public final class PeerLink {
 
     PeerLink(PeerAddress address, int outboxBound) {
         this.address = address;
-        this.lane = new Outbox(outboxBound);
+        this.outbox = new Outbox(outboxBound);
     }
 
     /** The node that answered last at this address. */
@@ -122,7 +122,7 @@ public final class PeerLink {
     /** Stops using this address: it leads to this node itself, or to a node with another address. */
     void exclude(ClusterView.Link reason, String newDetail, long now) {
         state(reason, newDetail);
-        lane.drop();
+        outbox.drop();
         notBefore = now;
     }
 
@@ -157,8 +157,8 @@ public final class PeerLink {
                 Optional.ofNullable(node),
                 state,
                 detail,
-                lane.queued(),
-                lane.backlog(merged, now),
+                outbox.queued(),
+                outbox.backlog(merged, now),
                 lastDigest == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(now - lastDigest)),
                 digestResult,
                 Map.copyOf(traffic));

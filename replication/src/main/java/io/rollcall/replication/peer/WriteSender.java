@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fills and empties the lane of each peer. Confined to the replicator's loop, except {@link #offer}. */
+/** Fills and empties the outbox of each peer. Confined to the replicator's loop, except {@link #offer}. */
 public final class WriteSender {
     private static final Logger log = LoggerFactory.getLogger(WriteSender.class);
 
@@ -31,7 +31,7 @@ public final class WriteSender {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile LongConsumer acknowledged = nanos -> {};
 
-    /** @param outboxAwayAfter how long a peer may take no writes before its lane is dropped */
+    /** @param outboxAwayAfter how long a peer may take no writes before its outbox is dropped */
     public WriteSender(Replica replica, PeerLinks links, Loop loop, Duration outboxAwayAfter) {
         this.replica = replica;
         this.links = links;
@@ -63,7 +63,7 @@ public final class WriteSender {
         List<PeerLink> peers = links.matching(PeerLink::isPeer);
         for (OutboxWrite write = written.poll(); write != null; write = written.poll()) {
             for (PeerLink link : peers) {
-                switch (link.lane.offer(write)) {
+                switch (link.outbox.offer(write)) {
                     case QUEUED -> {}
                     case COALESCED -> replica.counters().count(ReplicationCounter.COALESCED);
                     case DROPPED -> dropped(link, "too many wait for it");
@@ -74,7 +74,7 @@ public final class WriteSender {
 
     private void dropped(PeerLink link, String why) {
         replica.counters().count(ReplicationCounter.LANE_DROPPED);
-        if (link.lane.reportDrop()) {
+        if (link.outbox.reportDrop()) {
             log.warn("{} lacks the newest writes of this node, because {}. It will copy them later", link.address, why);
         }
     }
@@ -83,12 +83,12 @@ public final class WriteSender {
     public void summarize() {
         replica.protocol().countBeat();
         OutboxItem.Summary summary = replica.protocol().summary();
-        // Filled after the summary was made, so that the lanes contain all writes that it counts.
+        // Filled after the summary was made, so that the outboxes contain all writes that it counts.
         fillLanes();
         NodeId self = replica.self();
         long ownSeq = summary.seqOf(self);
         for (PeerLink link : links.forSummary()) {
-            link.lane.summarize(self, summary, ownSeq);
+            link.outbox.summarize(self, summary, ownSeq);
             flush(link);
         }
     }
@@ -96,10 +96,10 @@ public final class WriteSender {
     private void flush(PeerLink link) {
         if (!links.isStopped()
                 && links.isConfigured(link)
-                && link.lane.isDue()
+                && link.outbox.isDue()
                 && link.isDue(loop.nanos())
                 && replica.fenced().isEmpty()) {
-            send(link, link.lane.take());
+            send(link, link.outbox.take());
         }
     }
 
@@ -115,11 +115,11 @@ public final class WriteSender {
             List<InstanceKey> unknown = ((PeerAnswer.Taken) answer.message()).unknownContents();
             if (unknown.isEmpty() || !link.isPeer()) {
                 long arrivedAt = loop.nanos();
-                link.lane.arrived(acceptedAt -> acknowledged.accept(arrivedAt - acceptedAt));
+                link.outbox.arrived(acceptedAt -> acknowledged.accept(arrivedAt - acceptedAt));
                 flush(link);
                 return;
             }
-            PeerRequest.Batch again = link.lane.again(unknown);
+            PeerRequest.Batch again = link.outbox.again(unknown);
             if (again != null) {
                 send(link, again);
                 return;
@@ -127,7 +127,7 @@ public final class WriteSender {
             links.failed(link, PeerRequest.Kind.BATCH, "it asks for contents that it was sent", Duration.ZERO);
         }
         long now = loop.nanos();
-        if (link.lane.failed(now) > outboxAwayAfter.toNanos() && link.lane.drop()) {
+        if (link.outbox.failed(now) > outboxAwayAfter.toNanos() && link.outbox.drop()) {
             dropped(link, "it has taken nothing for " + outboxAwayAfter.toSeconds() + " s");
         }
         loop.after(link.pause(now), () -> flush(link));

@@ -129,7 +129,7 @@ public final class ReplicationProtocol {
         return lock.call(() -> cluster.summary(preservation.homes()));
     }
 
-    /** Merges a batch from a peer's lane. */
+    /** Merges a batch from a peer's outbox. */
     public BatchResult receive(NodeId sender, PeerRequest.Batch batch) {
         return lock.call(() -> streams.receive(sender, batch));
     }

@@ -74,7 +74,7 @@ public sealed interface PeerRequest {
     /** Writes the fields in the order in which the message's {@code read} method expects them. */
     void write(MessageWriter out) throws IOException;
 
-    /** The next elements of a lane. */
+    /** The next elements of an outbox. */
     record Batch(List<OutboxItem> items) implements PeerRequest {
         public Batch {
             items = List.copyOf(items);

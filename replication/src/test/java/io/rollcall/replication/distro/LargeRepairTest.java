@@ -10,9 +10,11 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.replication.wire.WireLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Digest rounds with a node that has nothing yet. */
+@Tag("system")
 class LargeRepairTest {
     private static final int INSTANCES = 3_000;
 
@@ -58,12 +60,12 @@ class LargeRepairTest {
     }
 
     @Test
-    void come_to_an_end_in_messages_that_are_not_too_large() {
+    void rounds_opened_by_the_full_node_end_and_respect_the_message_limit() {
         assertThat(rounds(full, empty)).isGreaterThan(3);
     }
 
     @Test
-    void nor_are_those_in_which_the_empty_one_asks() {
+    void rounds_opened_by_the_empty_node_respect_the_message_limit() {
         assertThat(rounds(empty, full)).isPositive();
     }
 }

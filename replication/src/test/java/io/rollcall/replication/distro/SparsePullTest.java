@@ -12,11 +12,13 @@ import io.rollcall.replication.wire.PeerRequest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class SparsePullTest {
     @Test
-    void what_is_missing_among_much_comes_in_parts_that_each_look_at_some() {
+    void each_part_of_a_sparse_pull_examines_a_limited_number_of_records() {
         TestNode node = new TestNode();
         for (int i = 0; i < 30_000; i++) {
             node.register(up("i" + i));

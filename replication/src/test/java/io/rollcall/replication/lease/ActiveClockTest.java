@@ -38,7 +38,7 @@ class ActiveClockTest {
     }
 
     @Test
-    void a_standstill_counts_as_the_longest_tick_and_is_told_once() {
+    void a_pause_counts_as_the_longest_tick_and_is_reported_once() {
         raw.addAndGet(100 * SECOND);
         assertThat(elapsed()).isEqualTo(SECOND * 3 / 2);
         assertThat(clock.tick()).isEqualTo(Duration.ofMillis(98_500));

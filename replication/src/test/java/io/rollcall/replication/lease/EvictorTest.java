@@ -45,7 +45,7 @@ class EvictorTest {
     }
 
     @Test
-    void what_went_within_the_last_minute_counts_with_what_is_to_go() {
+    void evictions_of_the_last_minute_count_towards_the_limit() {
         for (int i = 0; i < 40; i++) {
             start(i, i < 6 ? 0 : i < 12 ? 30 * SECOND : 300 * SECOND);
         }

@@ -63,7 +63,7 @@ class LeaseBookTest {
         Lease before = start("a", 3, 0);
         Lease after = start("a", 3, SECOND);
         assertThat(book.renew(before, SECOND))
-                .as("or whoever still holds it is told 'renewed' of a lease that nobody keeps")
+                .as("otherwise a renewal of the replaced lease would succeed")
                 .isFalse();
         assertThat(book.renew(after, SECOND)).isTrue();
         assertThat(book.takeDue(3 * SECOND)).isEmpty();

@@ -5,10 +5,12 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every interleaving of a few renewals and evictions of one lease gives what some order of them gives. */
 @Param(name = "now", gen = IntGen.class, conf = "0:4")
+@Tag("system")
 public class LeaseModelCheckTest {
     private final Lease lease = new Lease(new InstanceKey("ORDERS", "a"), 2, 1, 0, 1, 1);
 

@@ -6,11 +6,12 @@ import io.rollcall.client.model.InstanceKey;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A renewal and the end of a lease at one moment: exactly one of the two happens. */
+@Tag("system")
 class LeaseRaceTest {
     private static final int ROUNDS = 20_000;
     private static final InstanceKey KEY = new InstanceKey("ORDERS", "a");
@@ -40,7 +41,7 @@ class LeaseRaceTest {
             ended[i] = leases[i].endIfExpired(1);
             headStart.won(!ended[i]);
         }
-        renewer.get(60, TimeUnit.SECONDS);
+        renewer.get();
         thread.shutdown();
         int renewals = 0;
         for (int i = 0; i < ROUNDS; i++) {

@@ -84,7 +84,7 @@ final class Laboratory {
         }
     }
 
-    private Path compile(String name, Mutant mutant) throws IOException {
+    Path compile(String name, Mutant mutant) throws IOException {
         Path copies = work.resolve(name).resolve("java");
         Path classes = Files.createDirectories(work.resolve(name).resolve("classes"));
         List<Path> files = new ArrayList<>();

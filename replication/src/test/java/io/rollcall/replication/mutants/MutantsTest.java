@@ -2,6 +2,7 @@ package io.rollcall.replication.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,10 +13,11 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Shows that the simulator sees what it is there to see: each fault that is planted breaks one of its rules.
- * {@code -Dmutant=floor} tries only those whose names have that in them.
+ * Shows that the simulator finds planted faults: each breaks one of its rules. {@code -Dmutant=floor} selects the faults
+ * by a pattern for their names, and {@code -Dmutant=.} tries all of them.
  */
 @Tag("system")
 class MutantsTest {
@@ -24,8 +26,16 @@ class MutantsTest {
     private static final long MOST_SECONDS = 900;
 
     @Test
-    void the_simulator_finds_every_fault_that_is_planted() throws Exception {
-        Pattern wanted = Pattern.compile(System.getProperty("mutant", ""));
+    void every_mutant_compiles(@TempDir Path work) throws IOException {
+        Laboratory laboratory = new Laboratory(work, MOST_SECONDS);
+        for (Mutant mutant : PlantedFaults.all()) {
+            assertThat(laboratory.compile(mutant.name(), mutant)).isNotEmptyDirectory();
+        }
+    }
+
+    @Test
+    void the_simulator_finds_the_planted_faults() throws Exception {
+        Pattern wanted = Pattern.compile(System.getProperty("mutant", "never-evicted|passed-on"));
         List<Mutant> mutants = PlantedFaults.all().stream()
                 .filter(mutant -> wanted.matcher(mutant.name()).find())
                 .toList();

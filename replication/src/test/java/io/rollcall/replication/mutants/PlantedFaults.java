@@ -42,32 +42,32 @@ final class PlantedFaults {
         return List.of(
                 Mutant.of(
                                 "merge-takes-equal-versions",
-                                ">= for >: of two records of one version, the one that comes last stays",
+                                "of two records with equal versions, the last to arrive wins",
                                 "InstanceRecord.java",
                                 "return order(version, dot, that.version, that.dot) > 0;",
                                 "return version.compareTo(that.version) >= 0;")
                         .in(Bias.BURIED_APART),
                 Mutant.of(
                         "override-takes-equal-stamps",
-                        ">= for >: of two overrides of one stamp, the one that comes last stays",
+                        "of two overrides with equal timestamps, the last to arrive wins",
                         "OverrideRecord.java",
                         "return ORDER.compare(this, (OverrideRecord) other) > 0;",
                         "return stamp >= ((OverrideRecord) other).stamp;"),
                 Mutant.of(
                         "override-order-ignores-stamps",
-                        "an operator's newer word does not beat the older",
+                        "a newer override does not replace an older one",
                         "OverrideRecord.java",
                         "Comparator.comparingLong(OverrideRecord::stamp)",
                         "Comparator.<OverrideRecord>comparingLong(record -> 0)"),
                 Mutant.of(
                         "override-not-shown",
-                        "an operator's word that comes from a peer is kept and not shown",
+                        "an override from a peer is stored but not applied",
                         "RecordMerger.java",
                         "publisher.stored(arriving); publisher.overrideChanged(key);",
                         "publisher.stored(arriving);"),
                 Mutant.of(
                         "epoch-not-raised",
-                        "a move is no later than what it moves",
+                        "a takeover is not newer than the record that it takes over",
                         "Version.java",
                         "epoch + 1, tombstone",
                         "epoch, tombstone"),
@@ -79,7 +79,7 @@ final class PlantedFaults {
                         ".thenComparing(Version::cancelled, java.util.Comparator.reverseOrder())"),
                 Mutant.of(
                                 "hash-not-compared",
-                                "a content that is named by its hash is taken for the one that is held",
+                                "content that is sent by hash is assumed to equal the held content",
                                 "PeerStreams.java",
                                 "return content != null && content.contentHash() == named.version().contentHash() ? content : null;",
                                 "return content;")
@@ -94,13 +94,13 @@ final class PlantedFaults {
         return List.of(
                 Mutant.of(
                         "no-gap-check",
-                        "a push is taken whatever was lost before it",
+                        "a push is merged although earlier writes were lost",
                         "PeerStreams.java",
                         "if (state.table().reached(writer) < push.fromSeq()) {",
                         "if (push.fromSeq() < 0) {"),
                 Mutant.of(
                                 "vector-at-first-part",
-                                "what a pull will bring counts as merged from its first part on",
+                                "a pull counts as complete after its first part",
                                 "PeerStreams.java",
                                 "if (last) { start.reached()",
                                 "{ start.reached()")
@@ -110,7 +110,7 @@ final class PlantedFaults {
                                 "part((PeerRequest.Pull) request, 400)"),
                 Mutant.of(
                                 "pull-counts-its-last-part",
-                                "what the last part counts was written after the first was cut",
+                                "a pull covers writes that came after its first part",
                                 "Puller.java",
                                 "start.least(part.upTo())",
                                 "part.upTo()")
@@ -119,8 +119,8 @@ final class PlantedFaults {
                                 "part((PeerRequest.Pull) request, partBytes)",
                                 "part((PeerRequest.Pull) request, 400)"),
                 Mutant.of(
-                        "lane-dropped-without-gap",
-                        "a lane that was dropped goes on as if nothing were missing",
+                        "outbox-dropped-without-gap",
+                        "a dropped outbox leaves no gap for the peer to notice",
                         "Outbox.java",
                         "sent = offered; sending = offered; return held;",
                         "sending = offered; return held;"),
@@ -139,13 +139,13 @@ final class PlantedFaults {
                         "cluster.merged(writer, push.toSeq() + 1);"),
                 Mutant.of(
                         "failed-batch-forgotten",
-                        "what was in a batch that did not arrive is not sent again",
+                        "the writes of a lost batch are not sent again",
                         "Outbox.java",
                         "TreeMap<Long, OutboxWrite> back = inFlight;",
                         "TreeMap<Long, OutboxWrite> back = new TreeMap<>();"),
                 Mutant.of(
-                                "batch-counts-what-waits",
-                                "a batch says that it goes up to what waits behind it",
+                                "batch-covers-queued-writes",
+                                "a batch claims to cover writes that are still queued",
                                 "Outbox.java",
                                 "sending = waiting.isEmpty() ? offered : waiting.firstKey() - 1;",
                                 "sending = offered;")
@@ -160,38 +160,38 @@ final class PlantedFaults {
                         "forwarded-twice",
                         "each batch goes to its peer twice",
                         "WriteSender.java",
-                        "send(link, link.lane.take());",
-                        "PeerRequest.Batch batch = link.lane.take(); send(link, batch); send(link, batch);"),
+                        "send(link, link.outbox.take());",
+                        "PeerRequest.Batch batch = link.outbox.take(); send(link, batch); send(link, batch);"),
                 Mutant.of(
                                 "passed-on",
-                                "the replication header is ignored: what a peer wrote is sent on",
+                                "the replication header is ignored: a peer's writes are replicated again",
                                 "RecordMerger.java",
                                 "if (!state.table().merge(arriving)) { return; }",
                                 "if (!state.table().merge(arriving)) { return; } writer.send(arriving);")
                         .also(
                                 "RecordWriter.java",
                                 "private void write(RegistryRecord record) {",
-                                "void send(RegistryRecord record) { listener.accept(new OwnWrite(record, false)); } private void write(RegistryRecord record) {"));
+                                "public void send(RegistryRecord record) { listener.accept(new OwnWrite(record, false)); } private void write(RegistryRecord record) {"));
     }
 
-    /** What is gone. */
+    /** Deletions. */
     private static List<Mutant> deletions() {
         return List.of(
                 Mutant.of(
                         "tombstones-collected-at-once",
-                        "a tombstone is forgotten before others heard of it",
+                        "a tombstone is collected before the peers have it",
                         "RecordExpiry.java",
                         "long before = state.now() - state.settings().tombstoneTtl().toNanos();",
                         "long before = state.now();"),
                 Mutant.of(
                         "orphans-stay",
-                        "nobody buries what a dead home left",
+                        "the instances of a dead home are never removed",
                         "Replica.java",
                         "preservation.removeOrphans();",
                         ""),
                 Mutant.of(
                         "note-grows-old",
-                        "a note of an entry that is kept elsewhere is dropped as if it were left over",
+                        "the note of a persistent entry expires",
                         "RecordExpiry.java",
                         "if (state.persistent().isPersistent(key)) { kept.add(key);",
                         "if (key == null) { kept.add(key);"),
@@ -203,12 +203,12 @@ final class PlantedFaults {
                         "if (held == null || identity.fenced() != null || !state.table().isHome(held)) {"));
     }
 
-    /** What is absent elsewhere and known there. */
+    /** Records that a peer has deleted and forgotten. */
     private static List<Mutant> absence() {
         return List.of(
                 Mutant.of(
                                 "floor-not-raised",
-                                "nobody knows that a tombstone was collected",
+                                "the collection of a tombstone is not recorded",
                                 "RecordTable.java",
                                 "stream.raiseFloor(record.dot().seq());",
                                 "")
@@ -217,7 +217,7 @@ final class PlantedFaults {
                         .without(DIGEST_TELLS_ABSENT),
                 Mutant.of(
                                 "floor-ignored",
-                                "who is below the floor is told only of what is left",
+                                "a peer below the floor gets no full copy",
                                 FULL_COPIES.file(),
                                 FULL_COPIES.old(),
                                 FULL_COPIES.replacement())
@@ -226,7 +226,7 @@ final class PlantedFaults {
                         .without(DIGEST_TELLS_ABSENT),
                 Mutant.of(
                                 "absent-counts-as-missing",
-                                "in a digest round, what a peer deleted is sent to it, and what was deleted here is asked for",
+                                "a digest round restores deleted records",
                                 "Reconciler.java",
                                 "} else if (mine.isLive() && isCovered(theirs.vector(), mine)) {",
                                 "} else if (mine.isLive() && peer == null) {")
@@ -238,7 +238,7 @@ final class PlantedFaults {
                         .without(FULL_COPIES),
                 Mutant.of(
                                 "full-copy-drops-nothing",
-                                "what a peer deleted stays after a full copy of it",
+                                "a full copy removes no record that the peer has deleted",
                                 "PeerStreams.java",
                                 "dropAbsent(part, from);",
                                 "")
@@ -256,7 +256,7 @@ final class PlantedFaults {
                         .without(DIGEST_TELLS_ABSENT),
                 Mutant.of(
                                 "retired-not-covered",
-                                "what a forgotten life wrote counts as new",
+                                "the writes of a retired incarnation count as new",
                                 "Coverage.java",
                                 "|| isRetired(dot.writer()) || copied",
                                 "|| copied")
@@ -276,19 +276,19 @@ final class PlantedFaults {
                         .within(1_500),
                 Mutant.of(
                                 "drop-not-refuted",
-                                "who renews here is dropped because it is absent elsewhere",
+                                "an instance that renews here is dropped because a peer lacks it",
                                 "RecordMerger.java",
                                 "if (before != null && isRenewedSinceRemoval(before.lease())) {",
                                 "if (before != null && instance == null) {")
                         .in(Bias.BURIED_APART));
     }
 
-    /** Who hears an instance, and who vouches for it. */
+    /** Renewals, homes and vouches. */
     private static List<Mutant> homes() {
         return List.of(
                 Mutant.of(
                                 "vouch-without-its-seq",
-                                "a vouch renews what the home has buried meanwhile",
+                                "a vouch renews an instance that its home has removed since",
                                 "Vouches.java",
                                 "if (seq <= reached) {",
                                 "if (seq >= 0) {")
@@ -302,14 +302,14 @@ final class PlantedFaults {
                         .in(Bias.APART),
                 Mutant.of(
                                 "eviction-not-refuted",
-                                "who renews here is taken out by another node's mistake",
+                                "another node's wrong eviction removes an instance that renews here",
                                 EVICTIONS_REFUTED.file(),
                                 EVICTIONS_REFUTED.old(),
                                 EVICTIONS_REFUTED.replacement())
                         .without(ANSWERS_MINDED),
                 Mutant.of(
                                 "forward-and-forget",
-                                "a renewal is forwarded, and nobody minds what the home says",
+                                "the home's answer to a forwarded renewal is ignored",
                                 ANSWERS_MINDED.file(),
                                 ANSWERS_MINDED.old(),
                                 ANSWERS_MINDED.replacement())
@@ -329,7 +329,7 @@ final class PlantedFaults {
                         .without(EVICTIONS_REFUTED),
                 Mutant.of(
                                 "not-forwarded",
-                                "a renewal elsewhere stays there",
+                                "a renewal at another node is not forwarded to the home",
                                 "TakeoverRules.java",
                                 "forwarder.accept(record);",
                                 "")
@@ -337,7 +337,7 @@ final class PlantedFaults {
                 Mutant.of("never-evicted", "a home ends no lease", "Replica.java", "preservation.evict();", ""),
                 Mutant.of(
                                 "never-hidden",
-                                "what nobody vouches for is shown",
+                                "an instance without a vouch stays listed",
                                 "VisibilityScan.java",
                                 "if (state.now() > until) {",
                                 "if (until < 0) {")
@@ -346,8 +346,8 @@ final class PlantedFaults {
                                 "if (scan == null && now > nextScan) {",
                                 "if (scan == null && now < 0) {"),
                 Mutant.of(
-                        "removal-not-told",
-                        "who listens to changes is not told that an instance is gone",
+                        "removal-not-reported",
+                        "the listener is not notified of a removal",
                         "LiveInstances.java",
                         "listener.changed(gone.deleted(wallMillis));",
                         ""));
@@ -365,20 +365,20 @@ final class PlantedFaults {
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "silent-home-held-for-ever",
-                                "who died with a silent home stays listed",
+                                "an instance that died with a silent home stays listed",
                                 "SilentHomes.java",
                                 "return vouches.vouchedAt(home) + limitNanos;",
                                 "return vouches.vouchedAt(home) + 9 * limitNanos;")
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "refusal-taken-for-silence",
-                                "who died with a process that ended stays listed beyond its lease",
+                                "an instance that died with its home's process stays listed beyond its lease",
                                 "PeerLinks.java",
                                 "case REFUSED -> replica.protocol().refused(node);",
                                 "case REFUSED -> replica.protocol().silenced(node);")
                         .in(Bias.SILENT),
                 Mutant.of(
-                                "silence-not-told-to-who-starts",
+                                "silence-not-sent-to-new-nodes",
                                 "a node that starts while a home is silent hides its instances",
                                 "ClusterStatus.java",
                                 "silentHomes.reported(home, each.silence(), each.beat());",
@@ -403,7 +403,7 @@ final class PlantedFaults {
                         "if (now > 0) {"),
                 Mutant.of(
                         "life-not-raised",
-                        "who comes back with the stamp that it had is no newer than its cancel",
+                        "a registration with an unchanged timestamp is not newer than its cancel",
                         "RecordWriter.java",
                         "life = Math.max(life, old.life() + 1);",
                         "life = old.life();"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
 
-/** The faults are seldom run: whoever changes the sources is told at once that a patch fits them no more. */
+/** The mutants seldom run. This test fails at once if a change of the sources breaks one of their patches. */
 class PlantedFaultsTest {
     @Test
     void every_patch_fits_the_sources() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.Repetitions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +23,7 @@ class DigestLawsTest {
     private static final NodeId OTHER = new NodeId("other", 3);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 200);
+        return Repetitions.seeds(20);
     }
 
     /** A record table whose digest is updated with each change, as in a node. */

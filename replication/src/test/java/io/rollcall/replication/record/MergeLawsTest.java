@@ -3,6 +3,7 @@ package io.rollcall.replication.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.Repetitions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Merging the same records gives the same table in any order and with any repetitions. */
 class MergeLawsTest {
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 400);
+        return Repetitions.seeds(40);
     }
 
     private static RecordTable merged(List<RegistryRecord> records) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.Repetitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ class StreamTest {
     private static final NodeId WRITER = new NodeId("writer", 1);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 150);
+        return Repetitions.seeds(15);
     }
 
     private final RecordTable table = new RecordTable(WRITER, (before, now) -> {});

@@ -113,7 +113,7 @@ public final class Network implements Cluster.Wires {
             Consumer<PeerReply> whenDone) {
         Machine to = cluster.at(address);
         if (to == null) {
-            throw new IllegalArgumentException("nobody is at " + address);
+            throw new IllegalArgumentException("no node is at " + address);
         }
         wiretap.sent(sender, to, kind, request);
         Exchange exchange = new Exchange(sender, to, kind, request, whenDone);

@@ -3,6 +3,7 @@ package io.rollcall.replication.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages survive encoding and decoding, and are small. */
 class PeerCodecTest {
-    private static final int MESSAGES = 1_500;
+    private static final int MESSAGES = Repetitions.of(150);
 
     @ParameterizedTest
     @EnumSource

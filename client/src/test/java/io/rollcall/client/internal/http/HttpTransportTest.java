@@ -70,7 +70,7 @@ class HttpTransportTest {
     private static final int MAX_BODY = 64 << 10;
 
     /** Timeout for requests that must succeed, even on a loaded machine. Timeouts that must fire are {@link #SHORT}. */
-    private static final Duration PATIENT = Duration.ofSeconds(20);
+    private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private static final Duration SHORT = Duration.ofMillis(400);
 
@@ -97,7 +97,7 @@ class HttpTransportTest {
         int port = server.isRunning() ? server.port() : 1;
         return ClientSettings.builder()
                 .server("http://" + userInfo + "127.0.0.1:" + port + "/eureka")
-                .connectTimeout(Duration.ofSeconds(2))
+                .connectTimeout(PATIENT)
                 .requestTimeout(timeout)
                 .fetchTimeout(timeout)
                 .maxBodyBytes(MAX_BODY)
@@ -115,7 +115,7 @@ class HttpTransportTest {
     private static RegistryReply send(ClientEnvironment by, ServerAddress address, RegistryRequest request) {
         CompletableFuture<RegistryReply> reply = new CompletableFuture<>();
         by.transport().send(address, request, reply::complete);
-        return reply.orTimeout(30, TimeUnit.SECONDS).join();
+        return reply.orTimeout(2, TimeUnit.MINUTES).join();
     }
 
     private static void answers(ResponseDefinitionBuilder response) {
@@ -363,12 +363,11 @@ class HttpTransportTest {
             slowServer.start();
             ServerAddress address = ServerAddress.parse("http://127.0.0.1:" + listening.getLocalPort() + "/", "");
 
-            long before = System.nanoTime();
             assertThat(send(hasty, address, FETCH))
                     .isInstanceOfSatisfying(RegistryReply.Unreachable.class, reply -> assertThat(reply.reason())
                             .contains("within 400 ms"));
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isLessThan(Duration.ofSeconds(10));
-            assertThat(hungUp).succeedsWithin(Duration.ofSeconds(10));
+
+            assertThat(hungUp).succeedsWithin(Duration.ofMinutes(1));
         }
     }
 

@@ -46,7 +46,7 @@ class LinkPortTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"GET / HTTP/1.1\r\n\r\n", "\u0016\u0003\u0001\u0000\u0010hello", "RCRAFT\u0000\u0001\u0000"})
-    void whoever_is_not_a_member_is_disconnected_without_an_answer(String first) throws Exception {
+    void a_caller_that_is_no_member_is_disconnected_without_an_answer(String first) throws Exception {
         Socket stranger = members.connect(members.port(Members.ECHO).number());
         stranger.getOutputStream().write(first.getBytes(US_ASCII));
         assertClosed(stranger);
@@ -129,7 +129,7 @@ class LinkPortTest {
     }
 
     @Test
-    void a_caller_that_does_not_read_its_answers_blocks_nobody_until_it_is_disconnected() throws Exception {
+    void a_caller_that_reads_no_answers_blocks_no_thread_and_is_disconnected() throws Exception {
         byte[] large = new byte[100_000];
         CountDownLatch handled = new CountDownLatch(300);
         LinkPort port = members.port((from, kind, body, answer) -> {

@@ -108,7 +108,7 @@ class TlsWireTest {
     }
 
     @Test
-    void a_member_without_tls_is_told_of_a_possible_reason() throws Exception {
+    void the_error_of_a_member_without_tls_names_a_possible_reason() throws Exception {
         CompletableFuture<Void> opened = members.link(port().number()).open();
         assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES)).hasMessageContaining("does only one of both members");
     }

@@ -53,7 +53,7 @@ public record PeerStreams(
             } else if (item instanceof OutboxItem.Summary summary) {
                 progress = cluster.receive(sender, summary);
                 publisher.listRevived();
-                // A lane keeps its order, so writes that the sender counts and this node lacks were lost.
+                // An outbox keeps its order, so writes that the sender counts and this node lacks were lost.
                 gap |= lacking(progress).of(sender) > 0;
             }
         }

@@ -100,9 +100,9 @@ public enum ReplicationCounter {
     FENCED,
     /** A former incarnation of a node was retired. */
     RETIRED,
-    /** A lane was dropped, so that its peer must pull. */
+    /** An outbox was dropped, so that its peer must pull. */
     LANE_DROPPED,
-    /** A write replaced an older one that was still waiting in a lane. */
+    /** A write replaced an older one that was still waiting in an outbox. */
     COALESCED;
 
     /** The name in metrics and reports, such as {@code takeover.dead}. */

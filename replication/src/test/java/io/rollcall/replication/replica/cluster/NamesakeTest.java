@@ -33,7 +33,7 @@ class NamesakeTest {
     }
 
     @Test
-    void one_that_is_dead_does_not_fence_it_though_it_was_first_heard_of_without_a_beat() {
+    void a_dead_namesake_that_was_first_reported_without_a_beat_does_not_fence_the_node() {
         node.replica.protocol().namesake(LATER.incarnation());
         hear(15, second -> List.of(new Progress(LATER, 7, 50)));
         isNotFencedAndLaterThan(LATER);

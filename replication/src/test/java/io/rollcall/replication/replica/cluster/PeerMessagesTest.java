@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What comes from peers, right and wrong. */
+/** Valid and invalid messages of peers. */
 class PeerMessagesTest {
     private static final NodeId PEER = new NodeId("b", 1);
     private static final NodeId THIRD = new NodeId("c", 1);
@@ -91,7 +91,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void what_was_known_of_retired_lives_is_forgotten_and_a_new_life_is_behind_again() {
+    void retired_incarnations_are_forgotten_and_a_new_one_starts_behind() {
         hear(summary(new Progress(THIRD, 70, 5)));
         hear(retiring(THIRD, new Progress(new NodeId("c", 2), 3, 5)));
         node.passSeconds(1);

@@ -159,7 +159,7 @@ class SelfPreservationTest {
     }
 
     @Test
-    void what_is_held_may_be_cancelled() {
+    void a_held_instance_can_be_cancelled() {
         start(6);
         live(6, 6, 120);
         assertThat(node.cancel("i0")).isEqualTo(RequestOutcome.DONE);

@@ -27,7 +27,7 @@ class CancelTest {
     }
 
     @Test
-    void a_cancelled_instance_is_gone_at_once_and_is_told_with_the_status_it_had() {
+    void a_cancel_removes_the_instance_at_once_and_reports_its_last_status() {
         node.register(up("a"));
         node.passSeconds(3);
         assertThat(node.cancel("a")).isEqualTo(RequestOutcome.DONE);
@@ -60,7 +60,7 @@ class CancelTest {
         assertThat(node.status("a")).isEqualTo(InstanceStatus.UP);
     }
 
-    /** Or who has drained an instance sees it called again by those who have heard of one write and not of the next. */
+    /** In the other order, a node with only the first write would list a drained instance as UP. */
     @Test
     void others_hear_that_it_is_gone_before_they_hear_that_its_override_is() {
         List<RegistryRecord> written = new ArrayList<>();
@@ -98,7 +98,7 @@ class CancelTest {
     }
 
     @Test
-    void the_tombstone_of_an_instance_that_came_back_is_not_missed_by_anybody() {
+    void no_reader_needs_the_tombstone_of_an_instance_that_registered_again() {
         node.register(up("a"));
         node.cancel("a");
         node.register(up("a"));

@@ -23,7 +23,7 @@ class MetadataTest {
     }
 
     @Test
-    void pairs_are_added_to_what_is_there_and_the_stamp_stays() {
+    void pairs_are_merged_into_the_metadata_and_the_timestamp_stays() {
         node.register(saying(up("a"), "hello"));
         assertThat(node.replica.putMetadata(key("a"), Map.of("k", "v"), RequestOrigin.CLIENT))
                 .isEqualTo(RequestOutcome.DONE);

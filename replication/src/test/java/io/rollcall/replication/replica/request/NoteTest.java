@@ -47,7 +47,7 @@ class NoteTest {
     }
 
     @Test
-    void what_is_found_again_is_not_written_again() {
+    void an_unchanged_note_is_not_written_again() {
         node.replica.note(key("a"), null);
         assertThat(node.replica.protocol().lastSeq()).isZero();
         node.replica.note(key("a"), DOWN);
@@ -128,7 +128,7 @@ class NoteTest {
     }
 
     @Test
-    void what_a_peer_notes_is_told() {
+    void the_note_of_a_peer_is_reported() {
         OverrideRecord theirs = new OverrideRecord(key("a"), DOWN, node.time.millis(), new Dot(PEER, 1));
         node.merge(theirs);
         assertThat(elsewhere.noted).containsExactly(key("a"));

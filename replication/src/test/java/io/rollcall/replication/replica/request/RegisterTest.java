@@ -105,7 +105,7 @@ class RegisterTest {
         assertThat(node.renew("a", START - 5_000, RequestOrigin.CLIENT)).isEqualTo(RequestOutcome.DONE);
     }
 
-    /** Its tombstone's stamp must not speak for the new life: nobody could change that for hours. */
+    /** The tombstone's timestamp must not apply to the new registration: it would block changes for hours. */
     @Test
     void a_client_whose_clock_was_set_back_over_its_own_cancel_can_still_change_itself() {
         node.register(up("a"));

@@ -17,9 +17,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real threads at the very moment at which a lease ends. */
+@Tag("system")
 class RenewalRaceTest {
     private static final int ROUNDS = 4_000;
 
@@ -28,7 +30,7 @@ class RenewalRaceTest {
     @AfterEach
     void stop() throws InterruptedException {
         threads.shutdownNow();
-        assertThat(threads.awaitTermination(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(threads.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
     }
 
     @Test
@@ -83,7 +85,7 @@ class RenewalRaceTest {
     }
 
     @Test
-    void the_listener_is_told_of_changes_in_the_order_in_which_they_are_shown() throws Exception {
+    void the_listener_gets_changes_in_the_order_in_which_they_are_listed() throws Exception {
         TestNode node = new TestNode();
         Future<?> other = threads.submit(() -> {
             for (int i = 0; i < 2_000; i++) {

@@ -78,7 +78,7 @@ class SupersedeTest {
         node.replica.supersede(key("a"));
         assertThat(ReadStreams.override(node, "a").map(OverrideRecord::isLive)).contains(false);
         assertThat(written.get(0))
-                .as("nobody is to see it without its override")
+                .as("no reader may see it without its override")
                 .isInstanceOf(InstanceRecord.class);
     }
 
@@ -136,7 +136,7 @@ class SupersedeTest {
     }
 
     @Test
-    void whoever_keeps_it_hears_of_one_that_arrives_hidden_and_decides() {
+    void the_persistent_store_is_notified_of_a_hidden_instance_and_decides() {
         PersistentKeysFake elsewhere = node.persistentKeys.keep("a");
         hearPeer();
         node.passSeconds(100);
@@ -195,7 +195,7 @@ class SupersedeTest {
     }
 
     @Test
-    void whoever_is_told_that_it_came_may_supersede_it_from_another_thread_at_once() throws Exception {
+    void a_notified_store_may_supersede_the_instance_from_another_thread_at_once() throws Exception {
         ExecutorService loop = Executors.newSingleThreadExecutor();
         List<TestNode> nodes = new CopyOnWriteArrayList<>();
         TestNode told = new TestNode("a", change -> {

@@ -138,7 +138,7 @@ class LeaseExpiryTest {
     }
 
     @Test
-    void what_is_silent_after_a_pause_goes_after_what_was_left_of_its_lease() {
+    void after_a_pause_a_silent_instance_expires_with_the_rest_of_its_lease() {
         node.register(up("a", 30, 90));
         node.passSeconds(60);
         node.time.advance(Duration.ofHours(1));

@@ -79,7 +79,7 @@ final class HandNetwork implements Cluster.Wires {
     }
 
     private static Machine machine(Cluster cluster, PeerAddress address) {
-        return Objects.requireNonNull(cluster.at(address), () -> "nobody is at " + address);
+        return Objects.requireNonNull(cluster.at(address), () -> "no node is at " + address);
     }
 
     private void send(Letter letter) {

@@ -31,7 +31,7 @@ class IdentityHistoriesTest {
         assertThat(story.shownEverywhere("a")).isTrue();
         assertThat(story.shownEverywhere("b")).isTrue();
         assertThat(story.shownEverywhere("c"))
-                .as("what it wrote under the used name")
+                .as("its writes under the used name")
                 .isTrue();
         story.sameEverywhere();
     }

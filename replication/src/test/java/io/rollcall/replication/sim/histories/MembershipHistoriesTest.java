@@ -189,7 +189,7 @@ class MembershipHistoriesTest {
     }
 
     @Test
-    void a_node_that_stops_waits_for_nobody_who_has_been_away_for_long() {
+    void a_stopping_node_does_not_wait_for_a_peer_that_has_long_been_down() {
         Story story = Story.of(3);
         Machine stopping = story.machine(0);
         story.pass(5);

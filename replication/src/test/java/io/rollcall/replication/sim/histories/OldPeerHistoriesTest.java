@@ -78,13 +78,13 @@ class OldPeerHistoriesTest {
         passRenewing(20, "a", List.of(Set.of(notHome("a"))));
 
         assertThat(story.count(one, ReplicationCounter.EVICTED) + story.count(other, ReplicationCounter.EVICTED))
-                .as("the home was told, and needed no refutation")
+                .as("the home got the renewal, and needed no refutation")
                 .isZero();
         story.allAgree();
     }
 
     @Test
-    void a_home_that_is_told_is_told_of_every_other_renewal_only() {
+    void only_every_second_renewal_is_forwarded_to_the_home() {
         registersThroughPeer("a", Story.START);
         Machine heard = notHome("a");
 

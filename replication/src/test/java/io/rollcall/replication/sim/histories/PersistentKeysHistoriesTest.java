@@ -40,7 +40,7 @@ class PersistentKeysHistoriesTest {
     }
 
     @Test
-    void a_registration_at_a_node_that_learns_late_ends_everywhere_and_nobody_refutes() {
+    void a_registration_at_a_node_that_learns_late_ends_everywhere_without_refutation() {
         Story story = Story.of(3);
         Machine late = story.machine(2);
         story.register(late, "k", Story.START, "before");
@@ -69,7 +69,7 @@ class PersistentKeysHistoriesTest {
     }
 
     @Test
-    void a_home_that_is_cut_off_and_hears_it_gives_it_up_when_it_is_told() {
+    void an_isolated_home_gives_up_a_renewing_instance_once_it_learns_of_the_entry() {
         Story story = Story.of(3);
         Machine cut = story.machine(2);
         story.register(cut, "k", Story.START, "hello");
@@ -112,7 +112,7 @@ class PersistentKeysHistoriesTest {
     }
 
     @Test
-    void what_is_noted_at_one_node_reaches_all_and_stays_while_its_entry_does() {
+    void a_note_reaches_all_nodes_and_stays_as_long_as_its_entry() {
         Story story = Story.of(3, SimSettings.PRODUCTION);
         story.machines().forEach(machine -> machine.keep(key("k")));
         story.replica(story.machine(1)).note(key("k"), InstanceStatus.DOWN);

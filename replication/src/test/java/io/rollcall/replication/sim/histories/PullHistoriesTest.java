@@ -50,7 +50,7 @@ class PullHistoriesTest {
         Dot first = new Dot(story.replica(writer).self(), 1);
         assertThat(story.replica(pulling).protocol().vector().covers(first)).isTrue();
         assertThat(story.said(pulling, "k"))
-                .as("what the puller holds of what it claims to know")
+                .as("the records that the puller's vector covers")
                 .isEqualTo("new");
         story.vectorsAreSound();
         pulls.lose();
@@ -71,7 +71,7 @@ class PullHistoriesTest {
     }
 
     @Test
-    void nor_where_a_second_node_goes_on_with_the_sync_of_a_first() {
+    void a_late_push_revives_nothing_when_a_second_peer_continues_the_sync() {
         int parts = fullSyncWithLatePush(Integer.MAX_VALUE, true);
         for (int part = 0; part <= parts; part++) {
             fullSyncWithLatePush(part, true);
@@ -131,7 +131,7 @@ class PullHistoriesTest {
         assertThat(story.count(receiver, ReplicationCounter.FULL_SYNC)).isGreaterThan(syncs);
         story.pass(10);
         assertThat(story.shownNowhere("dead"))
-                .as("what was cancelled stays gone, arriving after part %d", latePart)
+                .as("the cancelled instance stays gone, arriving after part %d", latePart)
                 .isTrue();
         assertThat(story.shownEverywhere(OTHERS[0])).isTrue();
         story.allAgree();
@@ -190,11 +190,11 @@ class PullHistoriesTest {
     }
 
     @Test
-    void a_crash_between_two_batches_of_a_lane_leaves_no_hole() {
+    void a_crash_between_two_batches_of_an_outbox_leaves_no_hole() {
         Story story = Story.of(3);
         Machine writer = story.machine(0);
         Machine cutShort = story.machine(1);
-        HandNetwork.Hold lane = story.network.hold(letter -> letter.is(writer, cutShort, Kind.BATCH));
+        HandNetwork.Hold outbox = story.network.hold(letter -> letter.is(writer, cutShort, Kind.BATCH));
         story.pass(1.1);
         for (int number = 0; number < 1_500; number++) {
             story.register(writer, "i" + number, Story.START, "first");
@@ -203,19 +203,19 @@ class PullHistoriesTest {
         for (int number : new int[] {0, 1, 700, 1_200, 1_499}) {
             story.register(writer, "i" + number, Story.START + 100, "second");
         }
-        HandNetwork.Letter before = lane.letters().remove(0);
+        HandNetwork.Letter before = outbox.letters().remove(0);
         before.deliver();
         story.pass(0.1);
-        HandNetwork.Letter firstBatch = lane.take();
+        HandNetwork.Letter firstBatch = outbox.take();
         firstBatch.deliver();
         story.pass(0.1);
-        assertThat(lane.letters()).as("the second batch").hasSize(1);
+        assertThat(outbox.letters()).as("the second batch").hasSize(1);
         assertThat(story.said(cutShort, "i0")).isEqualTo("second");
         assertThat(story.shows(cutShort, "i1499")).isFalse();
         story.vectorsAreSound();
 
         writer.crash();
-        lane.release();
+        outbox.release();
         story.pass(5);
 
         assertThat(story.said(cutShort, "i1499")).isEqualTo("second");

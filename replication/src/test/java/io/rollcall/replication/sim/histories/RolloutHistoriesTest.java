@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Chance;
@@ -16,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Self-preservation in a cluster of three, where an instance and its replacement may have different homes. */
+@Tag("system")
 class RolloutHistoriesTest {
     private static final int LEASE = 90;
     private static final int INTERVAL = 30;
@@ -81,7 +84,7 @@ class RolloutHistoriesTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, 12);
+        return IntStream.range(0, Repetitions.of(12));
     }
 
     /** The seed decides the speed, how far the new instances are ahead, and their homes. */

@@ -303,7 +303,7 @@ class SilentHomeHistoriesTest {
     }
 
     @Test
-    void who_watched_while_it_was_held_is_told_anywhere_when_it_is_hidden() {
+    void a_watcher_of_a_held_instance_is_notified_at_any_node_when_it_is_hidden() {
         register("k");
         goDark();
         story.pass(100);
@@ -325,7 +325,7 @@ class SilentHomeHistoriesTest {
     }
 
     @Test
-    void what_was_held_is_buried_as_an_orphan_later_and_not_before() {
+    void a_held_instance_is_removed_as_an_orphan_only_after_the_hold() {
         InstanceKey key = key("k");
         register("k");
         goDark();

@@ -30,7 +30,7 @@ class SteadyTrafficTest {
     }
 
     @Test
-    void it_does_not_grow_with_what_they_hold() {
+    void the_traffic_does_not_grow_with_the_number_of_instances() {
         long few = bytesWith(30);
         long many = bytesWith(3_000);
         assertThat((double) many / few)

@@ -93,7 +93,7 @@ final class MixedNetwork {
     }
 
     private Site site(PeerAddress address) {
-        return Objects.requireNonNull(sites.get(address), () -> "nobody is at " + address);
+        return Objects.requireNonNull(sites.get(address), () -> "no node is at " + address);
     }
 
     private static final class Once implements Consumer<EurekaReply> {

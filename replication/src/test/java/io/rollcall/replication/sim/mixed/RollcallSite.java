@@ -27,7 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A Rollcall node with lanes to old Eureka servers, as its Eureka API shows it. */
+/** A Rollcall node with senders to old Eureka servers, as its Eureka API shows it. */
 final class RollcallSite implements Site {
     private final Machine machine;
     private final Cluster cluster;

@@ -146,7 +146,7 @@ public final class Referee implements Kernel.Observer {
                                 && told.status() == shown.status()
                                 && told.overriddenStatus() == shown.overriddenStatus();
                 if (!same) {
-                    throw broken(Rule.FEED_TELLS_ALL, client, life + " shows " + shown + " and told of " + told);
+                    throw broken(Rule.FEED_TELLS_ALL, client, life + " shows " + shown + " and reported " + told);
                 }
             }
         }
@@ -317,7 +317,7 @@ public final class Referee implements Kernel.Observer {
                     throw new RuleBroken(
                             Rule.KEPT_ELSEWHERE,
                             life + " holds " + WriteLog.describe(held) + ", and " + noted + " is noted and "
-                                    + life.notes().get(key) + " was told, not " + note + log.history(key));
+                                    + life.notes().get(key) + " was reported, not " + note + log.history(key));
                 }
             }
         }

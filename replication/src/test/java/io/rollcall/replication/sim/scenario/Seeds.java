@@ -50,8 +50,7 @@ public final class Seeds {
     record Outcome(long runs, long events, long requests, Map<String, Long> counters, Optional<Failure> failure) {}
 
     static String replay(long seed) {
-        return "mvn -pl replication -am test -Dtest=SimulatorTest -Dsurefire.failIfNoSpecifiedTests=false -Dseeds=1"
-                + " -Dseed=" + seed;
+        return "mvn -pl replication -am test -Dtest=SimulatorTest -Dseeds=1" + " -Dseed=" + seed;
     }
 
     /** Runs the seeds until one breaks a rule. */
