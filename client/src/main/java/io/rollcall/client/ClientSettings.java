@@ -14,26 +14,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zone this client's zone; empty for none
  * @param instance the instance to register at the start; null for none
+ * @param namespace the namespace of all servers; empty for those that their URLs name
  */
 public record ClientSettings(
-        List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
+        List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls, String namespace) {
 
     public ClientSettings {
-        servers = checked(servers);
+        servers = checked(servers, namespace);
         if (instance != null) {
             instance.key().requireAddressable();
         }
     }
 
-    /** Returns an immutable copy of a valid list of servers. */
-    static List<ServerAddress> checked(List<ServerAddress> servers) {
+    /** Creates settings without a namespace. */
+    public ClientSettings(List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
+        this(servers, zone, instance, lookUp, calls, "");
+    }
+
+    /** Checks a list of servers, and returns their addresses in a namespace. */
+    static List<ServerAddress> checked(List<ServerAddress> given, String namespace) {
+        List<ServerAddress> servers = given.stream().map(server -> server.inNamespace(namespace)).toList();
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("no server is given");
         }
         if (servers.stream().map(ServerAddress::base).distinct().count() != servers.size()) {
             throw new IllegalArgumentException("a server is given twice: " + servers);
         }
-        return List.copyOf(servers);
+        return servers;
     }
 
     /**
@@ -42,8 +49,9 @@ public record ClientSettings(
      * @param enabled whether the registry is read at all
      * @param interval time between two polls
      * @param snapshot file for a start without servers; null for none
-     */
-    public record LookUp(
+ * @param namespace the namespace of all servers; empty for those that their URLs name
+ */
+public record LookUp(
             boolean enabled,
             Duration interval,
             boolean onlyUp,
@@ -137,6 +145,7 @@ public record ClientSettings(
 
         private final List<ServerAddress> servers = new ArrayList<>();
         private @Nullable String zone;
+private String namespace = "";
         private @Nullable Instance instance;
         private boolean lookUp = true;
         private Duration refreshInterval = Duration.ofSeconds(30);
@@ -183,6 +192,15 @@ public record ClientSettings(
          */
         public Builder zone(String name) {
             this.zone = name;
+            return this;
+        }
+
+        /**
+         * Sets the namespace in which the client registers and looks up. Default: the one that the URL of a server
+         * names with {@code /ns/NAME}, or {@code public}.
+         */
+        public Builder namespace(String name) {
+            this.namespace = name;
             return this;
         }
 
@@ -314,7 +332,7 @@ public record ClientSettings(
                     own,
                     instance,
                     new LookUp(lookUp, refreshInterval, onlyUp, watch, distrust, snapshot, maxBodyBytes),
-                    new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted));
+                    new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted), namespace);
         }
     }
 }

@@ -391,12 +391,13 @@ public final class RegistryClient implements AutoCloseable {
 
     /**
      * Replaces the servers. The client registers its instance at the new ones, and watches one of them. If they are
-     * another cluster, the old entry stays until its lease ends. Returns at once.
+     * another cluster, the old entry stays until its lease ends. The namespace of the settings stays.
+     * Returns at once.
      *
-     * @throws IllegalArgumentException if the list is empty, or has a server twice
+     * @throws IllegalArgumentException if the list is empty, or has a server twice or in another namespace
      */
     public void changeServers(List<ServerAddress> others) {
-        List<ServerAddress> checked = ClientSettings.checked(others);
+        List<ServerAddress> checked = ClientSettings.checked(others, settings.namespace());
         environment.loop().execute(() -> {
             servers.replace(checked);
             registry.serversChanged();

@@ -1,5 +1,8 @@
 package io.rollcall.client;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.Optional;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * stored separately, so that logs and exceptions cannot contain them.
  */
 public final class ServerAddress {
+    private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9_-]{1,128}");
+
+    /** The parts of a path: the context, the namespace, and the suffix for Eureka clients. */
+    private static final Pattern PATH = Pattern.compile("(.*?/)(?:ns/([^/]+)/)?((?:eureka/)?(?:v2/)?)");
+
     private final URI base;
     private final String zone;
     private final @Nullable String authorization;
@@ -71,6 +79,45 @@ public final class ServerAddress {
             throw new IllegalArgumentException("a server's URL is invalid: " + broken.getReason());
         }
         return of(parsed, zone);
+    }
+
+    /**
+     * Returns the address of a namespace at this server, such as {@code http://host:8761/ns/dev/eureka/}. An empty name
+     * changes nothing. Neither does {@code public}, which is the only namespace of Eureka servers.
+     *
+     * @throws IllegalArgumentException if the name is not allowed, or the URL names another namespace
+     */
+    public ServerAddress inNamespace(String name) {
+        if (name.isEmpty()) {
+            return this;
+        }
+        if (!NAMESPACE.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "namespace '" + name + "' is not allowed; use 1 to 128 letters, digits, dashes and underscores");
+        }
+        Matcher path = pathParts();
+        if (name.equalsIgnoreCase(namespace().orElse("public"))) {
+            return this;
+        }
+        if (path.group(2) != null) {
+            throw new IllegalArgumentException(
+                    "the URL " + base + " is not in the namespace " + name + "; name the namespace in one place only");
+        }
+        String origin = base.getScheme() + "://" + base.getRawAuthority();
+        return new ServerAddress(URI.create(origin + path.group(1) + "ns/" + name + "/" + path.group(3)), zone, authorization);
+    }
+
+    /** The namespace that the URL names with {@code /ns/NAME}. */
+    public Optional<String> namespace() {
+        return Optional.ofNullable(pathParts().group(2));
+    }
+
+    private Matcher pathParts() {
+        Matcher path = PATH.matcher(base.getRawPath());
+        if (!path.matches()) {
+            throw new IllegalStateException("a base URL ends with a slash");
+        }
+        return path;
     }
 
     ServerAddress inZone(String name) {

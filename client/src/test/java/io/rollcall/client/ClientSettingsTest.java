@@ -1,5 +1,8 @@
 package io.rollcall.client;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -21,6 +24,35 @@ class ClientSettingsTest {
         assertThat(settings.servers())
                 .extracting(server -> server.base().toString())
                 .containsExactly("http://a:8761/eureka/", "https://b/eureka/", "http://c/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://a:8761/eureka,       dev,    http://a:8761/ns/dev/eureka/",
+        "http://a,                   dev,    http://a/ns/dev/",
+        "http://eureka/,             dev,    http://eureka/ns/dev/",
+        "http://a/proxy/eureka/v2/,  Team_1, http://a/proxy/ns/Team_1/eureka/v2/",
+        "http://a/myeureka/,         dev,    http://a/myeureka/ns/dev/",
+        "http://a/ns/DEV/eureka/,    dev,    http://a/ns/DEV/eureka/",
+        "http://a/ns/dev/eureka/,    '',     http://a/ns/dev/eureka/",
+        "http://a/eureka/,           Public, http://a/eureka/"
+    })
+    void the_namespace_stands_before_the_suffix_for_eureka_clients(String url, String namespace, String base) {
+        ClientSettings settings = ClientSettings.builder().namespace(namespace).server(url).build();
+
+        assertThat(settings.servers()).containsExactly(ServerAddress.parse(base, ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http://a/eureka/,         ../dev, is not allowed",
+        "http://a/ns/test/eureka/, dev,    is not in the namespace dev",
+        "http://a/ns/test/eureka/, public, is not in the namespace public"
+    })
+    void a_wrong_namespace_is_refused(String url, String namespace, String message) {
+        assertThatThrownBy(() -> ClientSettings.builder().namespace(namespace).server(url).build())
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
     }
 
     @Test

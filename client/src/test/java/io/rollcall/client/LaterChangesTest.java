@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.client.model.InstanceStatus.DOWN;
 import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.testkit.Instances.up;
@@ -80,6 +81,14 @@ class LaterChangesTest {
         assertThat(rig.failed(rig.client.overrideStatusAsync(OUT_OF_SERVICE))).isTrue();
 
         assertThat(requests()).containsExactly("a SetOverride", "a Renew");
+    }
+
+    @Test
+    void new_servers_must_be_in_the_namespace_of_the_client() {
+        ClientRig inDev = new ClientRig(ClientSettings.builder().server("http://a/").namespace("dev").withoutLookUp(), servers -> {});
+
+        assertThatThrownBy(() -> inDev.client.changeServers(List.of(ServerAddress.parse("http://b/ns/test/", ""))))
+                .hasMessageContaining("is not in the namespace dev");
     }
 
     @Test

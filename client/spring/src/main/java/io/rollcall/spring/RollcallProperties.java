@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param onlyUp whether look-ups return only instances that are UP
  * @param connectTimeout longest time to connect to a server
  * @param requestTimeout longest time to register, renew or cancel at one server
+ * @param namespace namespace in which the application registers and looks up; public by default
  */
 @ConfigurationProperties(RollcallProperties.PREFIX)
 public record RollcallProperties(
@@ -43,7 +44,8 @@ public record RollcallProperties(
         @DefaultValue("true") boolean lookUp,
         @DefaultValue("true") boolean onlyUp,
         @DefaultValue("3s") Duration connectTimeout,
-        @DefaultValue("8s") Duration requestTimeout) {
+        @DefaultValue("8s") Duration requestTimeout,
+@Nullable String namespace) {
     static final String PREFIX = "spring.cloud.rollcall";
 
     @ConstructorBinding
@@ -77,6 +79,11 @@ public record RollcallProperties(
                 true,
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(8));
+    }
+
+    /** Creates properties without a namespace. */
+    public RollcallProperties(boolean enabled, List<String> servers, @Nullable Path trustedFile, @Nullable String zone, int order, Duration refreshInterval, Duration startTimeout, Duration distrust, Own instance, Stop stop, Map<String, List<String>> serversByZone, boolean lookUp, boolean onlyUp, Duration connectTimeout, Duration requestTimeout) {
+        this(enabled, servers, trustedFile, zone, order, refreshInterval, startTimeout, distrust, instance, stop, serversByZone, lookUp, onlyUp, connectTimeout, requestTimeout, null);
     }
 
     /**
@@ -212,10 +219,10 @@ public record RollcallProperties(
                 lookUp,
                 onlyUp,
                 connectTimeout,
-                requestTimeout);
-    }
+                requestTimeout, namespace);
+}
 
-    private static List<String> withoutSecrets(List<String> urls) {
+private static List<String> withoutSecrets(List<String> urls) {
         return urls.stream()
                 .map(url -> url.replaceFirst("(?s)(\\w+://)?.*@", "$1"))
                 .toList();

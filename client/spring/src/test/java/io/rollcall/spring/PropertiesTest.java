@@ -1,5 +1,6 @@
 package io.rollcall.spring;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -68,6 +69,20 @@ class PropertiesTest {
                 .containsEntry("zone", "east")
                 .containsEntry("odd_Key", "x");
         assertThat(environment.getProperty("spring.cloud.loadbalancer.zone")).isEqualTo("east");
+    }
+
+    @Test
+    void the_namespace_applies_to_all_servers_and_a_wrong_one_stops_the_start() {
+        environment
+                .withProperty("eureka.client.service-url.defaultZone", "http://a/eureka/,http://name:secret@b/eureka/")
+                .withProperty("spring.cloud.rollcall.namespace", "dev ");
+
+        assertThat(Connection.settings(properties().withoutSecrets()).build().servers())
+                .extracting(Object::toString)
+                .containsExactly("http://a/ns/dev/eureka/", "http://b/ns/dev/eureka/");
+
+        environment.setProperty("spring.cloud.rollcall.namespace", "dev/a");
+        assertThatThrownBy(this::properties).hasMessageContaining("namespace 'dev/a' is not allowed");
     }
 
     @Test

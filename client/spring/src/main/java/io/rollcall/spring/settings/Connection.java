@@ -1,5 +1,6 @@
 package io.rollcall.spring.settings;
 
+import java.util.Objects;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.spring.RollcallProperties;
@@ -20,6 +21,7 @@ public final class Connection {
         String ownZone = Zone.ofServers(properties);
         ClientSettings.Builder settings = ClientSettings.builder()
                 .zone(ownZone)
+.namespace(namespace(properties))
                 .refreshInterval(properties.refreshInterval())
                 .distrust(properties.distrust())
                 .connectTimeout(properties.connectTimeout())
@@ -40,6 +42,10 @@ public final class Connection {
             settings.trust(properties.trustedFile());
         }
         return properties.onlyUp() ? settings : settings.everyStatus();
+    }
+
+    static String namespace(RollcallProperties properties) {
+        return Objects.requireNonNullElse(properties.namespace(), "").strip();
     }
 
     private static List<String> given(List<String> urls) {

@@ -18,17 +18,17 @@ import org.springframework.core.annotation.Order;
 public final class SettingsRefresh {
     private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
 
-    private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.of(
-            "enabled", RollcallProperties::enabled,
-            "trusted-file", RollcallProperties::trustedFile,
-            "zone", Zone::ofCalls,
-            "order", RollcallProperties::order,
-            "look-up", RollcallProperties::lookUp,
-            "only-up", RollcallProperties::onlyUp,
-            "refresh-interval", RollcallProperties::refreshInterval,
-            "connect-timeout", RollcallProperties::connectTimeout,
-            "request-timeout", RollcallProperties::requestTimeout,
-            "distrust", RollcallProperties::distrust);
+    private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.ofEntries(Map.entry("enabled", RollcallProperties::enabled),
+            Map.entry("trusted-file", RollcallProperties::trustedFile),
+            Map.entry("zone", Zone::ofCalls),
+            Map.entry("order", RollcallProperties::order),
+            Map.entry("look-up", RollcallProperties::lookUp),
+            Map.entry("only-up", RollcallProperties::onlyUp),
+            Map.entry("refresh-interval", RollcallProperties::refreshInterval),
+            Map.entry("connect-timeout", RollcallProperties::connectTimeout),
+            Map.entry("request-timeout", RollcallProperties::requestTimeout),
+            Map.entry("distrust", RollcallProperties::distrust),
+Map.entry("namespace", Connection::namespace));
 
     private final CurrentSettings settings;
     private final RegistryClient client;
@@ -47,7 +47,7 @@ public final class SettingsRefresh {
     @Order(0)
     synchronized void refreshed(RefreshScopeRefreshedEvent event) {
         RollcallProperties now = settings.reload();
-        List<ServerAddress> wanted = Connection.settings(now).build().servers();
+        List<ServerAddress> wanted = Connection.settings(now).namespace(Connection.namespace(atStart)).build().servers();
         if (!wanted.equals(servers)) {
             servers = wanted;
             client.changeServers(wanted);
