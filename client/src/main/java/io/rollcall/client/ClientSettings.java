@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param namespace the namespace of all servers; empty for those that their URLs name
  */
 public record ClientSettings(
-        List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls, String namespace) {
+        List<ServerAddress> servers,
+        String zone,
+        @Nullable Instance instance,
+        LookUp lookUp,
+        Calls calls,
+        String namespace) {
 
     public ClientSettings {
         servers = checked(servers, namespace);
@@ -27,13 +32,15 @@ public record ClientSettings(
     }
 
     /** Creates settings without a namespace. */
-    public ClientSettings(List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
+    public ClientSettings(
+            List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
         this(servers, zone, instance, lookUp, calls, "");
     }
 
     /** Checks a list of servers, and returns their addresses in a namespace. */
     static List<ServerAddress> checked(List<ServerAddress> given, String namespace) {
-        List<ServerAddress> servers = given.stream().map(server -> server.inNamespace(namespace)).toList();
+        List<ServerAddress> servers =
+                given.stream().map(server -> server.inNamespace(namespace)).toList();
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("no server is given");
         }
@@ -49,9 +56,9 @@ public record ClientSettings(
      * @param enabled whether the registry is read at all
      * @param interval time between two polls
      * @param snapshot file for a start without servers; null for none
- * @param namespace the namespace of all servers; empty for those that their URLs name
- */
-public record LookUp(
+     * @param namespace the namespace of all servers; empty for those that their URLs name
+     */
+    public record LookUp(
             boolean enabled,
             Duration interval,
             boolean onlyUp,
@@ -145,7 +152,7 @@ public record LookUp(
 
         private final List<ServerAddress> servers = new ArrayList<>();
         private @Nullable String zone;
-private String namespace = "";
+        private String namespace = "";
         private @Nullable Instance instance;
         private boolean lookUp = true;
         private Duration refreshInterval = Duration.ofSeconds(30);
@@ -332,7 +339,8 @@ private String namespace = "";
                     own,
                     instance,
                     new LookUp(lookUp, refreshInterval, onlyUp, watch, distrust, snapshot, maxBodyBytes),
-                    new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted), namespace);
+                    new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
+                    namespace);
         }
     }
 }

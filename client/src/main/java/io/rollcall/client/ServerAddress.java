@@ -1,14 +1,14 @@
 package io.rollcall.client;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.Optional;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +104,8 @@ public final class ServerAddress {
                     "the URL " + base + " is not in the namespace " + name + "; name the namespace in one place only");
         }
         String origin = base.getScheme() + "://" + base.getRawAuthority();
-        return new ServerAddress(URI.create(origin + path.group(1) + "ns/" + name + "/" + path.group(3)), zone, authorization);
+        return new ServerAddress(
+                URI.create(origin + path.group(1) + "ns/" + name + "/" + path.group(3)), zone, authorization);
     }
 
     /** The namespace that the URL names with {@code /ns/NAME}. */

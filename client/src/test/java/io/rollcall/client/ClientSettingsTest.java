@@ -1,17 +1,17 @@
 package io.rollcall.client;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.internal.http.HttpTransport;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Validation of settings, and that credentials never appear in messages. */
 class ClientSettingsTest {
@@ -38,7 +38,8 @@ class ClientSettingsTest {
         "http://a/eureka/,           Public, http://a/eureka/"
     })
     void the_namespace_stands_before_the_suffix_for_eureka_clients(String url, String namespace, String base) {
-        ClientSettings settings = ClientSettings.builder().namespace(namespace).server(url).build();
+        ClientSettings settings =
+                ClientSettings.builder().namespace(namespace).server(url).build();
 
         assertThat(settings.servers()).containsExactly(ServerAddress.parse(base, ""));
     }
@@ -50,7 +51,10 @@ class ClientSettingsTest {
         "http://a/ns/test/eureka/, public, is not in the namespace public"
     })
     void a_wrong_namespace_is_refused(String url, String namespace, String message) {
-        assertThatThrownBy(() -> ClientSettings.builder().namespace(namespace).server(url).build())
+        assertThatThrownBy(() -> ClientSettings.builder()
+                        .namespace(namespace)
+                        .server(url)
+                        .build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

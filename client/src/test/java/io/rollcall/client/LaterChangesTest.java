@@ -1,11 +1,11 @@
 package io.rollcall.client;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.client.model.InstanceStatus.DOWN;
 import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Vips;
@@ -85,7 +85,8 @@ class LaterChangesTest {
 
     @Test
     void new_servers_must_be_in_the_namespace_of_the_client() {
-        ClientRig inDev = new ClientRig(ClientSettings.builder().server("http://a/").namespace("dev").withoutLookUp(), servers -> {});
+        ClientRig inDev = new ClientRig(
+                ClientSettings.builder().server("http://a/").namespace("dev").withoutLookUp(), servers -> {});
 
         assertThatThrownBy(() -> inDev.client.changeServers(List.of(ServerAddress.parse("http://b/ns/test/", ""))))
                 .hasMessageContaining("is not in the namespace dev");

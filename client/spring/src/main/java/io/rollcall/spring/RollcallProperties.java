@@ -45,7 +45,7 @@ public record RollcallProperties(
         @DefaultValue("true") boolean onlyUp,
         @DefaultValue("3s") Duration connectTimeout,
         @DefaultValue("8s") Duration requestTimeout,
-@Nullable String namespace) {
+        @Nullable String namespace) {
     static final String PREFIX = "spring.cloud.rollcall";
 
     @ConstructorBinding
@@ -82,8 +82,39 @@ public record RollcallProperties(
     }
 
     /** Creates properties without a namespace. */
-    public RollcallProperties(boolean enabled, List<String> servers, @Nullable Path trustedFile, @Nullable String zone, int order, Duration refreshInterval, Duration startTimeout, Duration distrust, Own instance, Stop stop, Map<String, List<String>> serversByZone, boolean lookUp, boolean onlyUp, Duration connectTimeout, Duration requestTimeout) {
-        this(enabled, servers, trustedFile, zone, order, refreshInterval, startTimeout, distrust, instance, stop, serversByZone, lookUp, onlyUp, connectTimeout, requestTimeout, null);
+    public RollcallProperties(
+            boolean enabled,
+            List<String> servers,
+            @Nullable Path trustedFile,
+            @Nullable String zone,
+            int order,
+            Duration refreshInterval,
+            Duration startTimeout,
+            Duration distrust,
+            Own instance,
+            Stop stop,
+            Map<String, List<String>> serversByZone,
+            boolean lookUp,
+            boolean onlyUp,
+            Duration connectTimeout,
+            Duration requestTimeout) {
+        this(
+                enabled,
+                servers,
+                trustedFile,
+                zone,
+                order,
+                refreshInterval,
+                startTimeout,
+                distrust,
+                instance,
+                stop,
+                serversByZone,
+                lookUp,
+                onlyUp,
+                connectTimeout,
+                requestTimeout,
+                null);
     }
 
     /**
@@ -219,10 +250,11 @@ public record RollcallProperties(
                 lookUp,
                 onlyUp,
                 connectTimeout,
-                requestTimeout, namespace);
-}
+                requestTimeout,
+                namespace);
+    }
 
-private static List<String> withoutSecrets(List<String> urls) {
+    private static List<String> withoutSecrets(List<String> urls) {
         return urls.stream()
                 .map(url -> url.replaceFirst("(?s)(\\w+://)?.*@", "$1"))
                 .toList();

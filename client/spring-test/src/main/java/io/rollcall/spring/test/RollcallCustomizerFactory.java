@@ -35,8 +35,8 @@ final class RollcallCustomizerFactory implements ContextCustomizerFactory {
                     "spring.cloud.rollcall.enabled=true",
                     "spring.cloud.rollcall.look-up=true",
                     "spring.cloud.rollcall.servers=" + node.url(),
-// TestRegistry registers and looks up in the default namespace.
-"spring.cloud.rollcall.namespace=",
+                    // TestRegistry registers and looks up in the default namespace.
+                    "spring.cloud.rollcall.namespace=",
                     // All instances of a test may leave at once.
                     "spring.cloud.rollcall.distrust=0s",
                     "spring.cloud.rollcall.instance.register=" + register,

@@ -1,6 +1,5 @@
 package io.rollcall.spring.settings;
 
-import java.util.Objects;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.spring.RollcallProperties;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** The settings of the registry's client. No exception contains a URL, because that may contain a secret. */
@@ -21,7 +21,7 @@ public final class Connection {
         String ownZone = Zone.ofServers(properties);
         ClientSettings.Builder settings = ClientSettings.builder()
                 .zone(ownZone)
-.namespace(namespace(properties))
+                .namespace(namespace(properties))
                 .refreshInterval(properties.refreshInterval())
                 .distrust(properties.distrust())
                 .connectTimeout(properties.connectTimeout())

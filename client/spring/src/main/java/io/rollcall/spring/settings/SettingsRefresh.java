@@ -18,7 +18,8 @@ import org.springframework.core.annotation.Order;
 public final class SettingsRefresh {
     private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
 
-    private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.ofEntries(Map.entry("enabled", RollcallProperties::enabled),
+    private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.ofEntries(
+            Map.entry("enabled", RollcallProperties::enabled),
             Map.entry("trusted-file", RollcallProperties::trustedFile),
             Map.entry("zone", Zone::ofCalls),
             Map.entry("order", RollcallProperties::order),
@@ -28,7 +29,7 @@ public final class SettingsRefresh {
             Map.entry("connect-timeout", RollcallProperties::connectTimeout),
             Map.entry("request-timeout", RollcallProperties::requestTimeout),
             Map.entry("distrust", RollcallProperties::distrust),
-Map.entry("namespace", Connection::namespace));
+            Map.entry("namespace", Connection::namespace));
 
     private final CurrentSettings settings;
     private final RegistryClient client;
@@ -47,7 +48,10 @@ Map.entry("namespace", Connection::namespace));
     @Order(0)
     synchronized void refreshed(RefreshScopeRefreshedEvent event) {
         RollcallProperties now = settings.reload();
-        List<ServerAddress> wanted = Connection.settings(now).namespace(Connection.namespace(atStart)).build().servers();
+        List<ServerAddress> wanted = Connection.settings(now)
+                .namespace(Connection.namespace(atStart))
+                .build()
+                .servers();
         if (!wanted.equals(servers)) {
             servers = wanted;
             client.changeServers(wanted);

@@ -141,7 +141,7 @@ public final class RegisterCommand implements Subcommand {
                         + HostAndPort.join(instance.hostName(), instance.port().number()) + "."));
         console.out()
                 .println("To remove it: rollcall cancel " + PrintedText.argument(instance.app()) + " "
-                        + PrintedText.argument(instance.id()));
+                        + PrintedText.argument(instance.id()) + node.namespaceOption());
     }
 
     private Map<String, String> metadata() {

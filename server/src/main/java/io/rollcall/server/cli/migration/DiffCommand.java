@@ -6,8 +6,10 @@ import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,9 +20,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         exitCodeList = {"0:no difference", "1:they differ", "2:one cannot be read"},
-        description = "Shows what differs between two registries, each Rollcall's or a Eureka server's.")
+        description =
+                "Shows what differs between two registries, each a Rollcall node, a Eureka server or a Nacos server.")
 public final class DiffCommand implements Subcommand {
-    private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are.";
+    private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are."
+            + " That of a Nacos server ends with /nacos.";
 
     @Parameters(index = "0", paramLabel = "FIRST", description = URL)
     private String firstUrl = "";
@@ -56,9 +60,13 @@ public final class DiffCommand implements Subcommand {
     @Override
     public int run(Console console) {
         NodeAccess access = options.access.open(console);
-        RegistryDiff diff = new RegistryDiff(access.http(options.within), console, json);
-        RegistryAddress first = access.anyRegistry("FIRST", firstUrl, console.environment());
-        RegistryAddress second = access.anyRegistry("SECOND", secondUrl, console.environment());
+        RegistryHttp http = access.http(options.within);
+        RegistryAddress one = access.anyRegistry("FIRST", firstUrl, console.environment());
+        RegistryAddress other = access.anyRegistry("SECOND", secondUrl, console.environment());
+        options.checkGroups(one, other);
+        Supplier<Listing> first = options.reader(one, access, http, console);
+        Supplier<Listing> second = options.reader(other, access, http, console);
+        RegistryDiff diff = new RegistryDiff(console, json);
         if (watches) {
             return diff.watch(
                     first,

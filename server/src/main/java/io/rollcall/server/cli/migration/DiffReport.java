@@ -21,7 +21,10 @@ record DiffReport(Listing first, Listing second, List<InstanceDifference> differ
             JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
     static DiffReport of(Listing first, Listing second) {
-        return new DiffReport(first, second, ListingComparison.of(first, second));
+        List<InstanceDifference> differences = first.isOfNacos() || second.isOfNacos()
+                ? ListingComparison.of(NacosInstances.asListedByNacos(first), NacosInstances.asListedByNacos(second))
+                : ListingComparison.of(first, second);
+        return new DiffReport(first, second, differences);
     }
 
     boolean isEqual() {

@@ -1,13 +1,16 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,9 +24,14 @@ import picocli.CommandLine.Option;
             "1:something did not or cannot come; it is named",
             "2:a registry cannot be read, or stopped answering"
         },
-        description = "Registers at a node what another registry holds, Rollcall's or a Eureka server's.")
+        description =
+                "Registers at a node what another registry holds: a Rollcall node, a Eureka server or a Nacos server.")
 public final class ImportCommand implements Subcommand {
-    @Option(names = "--from", paramLabel = "URL", required = true, description = "The registry to read.")
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            required = true,
+            description = "The registry to read. The URL of a Nacos server ends with /nacos.")
     private String source = "";
 
     @Option(
@@ -46,14 +54,27 @@ public final class ImportCommand implements Subcommand {
     public int run(Console console) {
         NodeAccess access = options.access.open(console);
         Map<String, String> environment = console.environment();
-        RegistryImport registryImport = new RegistryImport(access.http(options.within), console, json.isWanted());
+        RegistryHttp http = access.http(options.within);
         RegistryAddress from = access.anyRegistry("--from", source, environment);
+        options.checkGroups(from);
+        Supplier<Listing> reader = options.reader(from, access, http, console);
         Optional<RegistryAddress> to = target != null
                 ? Optional.of(access.anyRegistry("--to", target, environment))
                 : access.ownNodes(environment).stream().findFirst();
+        RegistryImport registryImport = new RegistryImport(http, console, json.isWanted());
         if (dryRun) {
-            return registryImport.dryRun(from, to);
+            return registryImport.dryRun(reader, to.map(node -> writable(node, access)));
         }
-        return registryImport.run(from, to.orElseGet(() -> access.address("--to", NodeClient.LOCAL_NODE)));
+        return registryImport.run(
+                reader, writable(to.orElseGet(() -> access.address("--to", NodeClient.LOCAL_NODE)), access));
+    }
+
+    /** A namespace in the URL wins, so that an import can give a namespace another name. */
+    private static RegistryAddress writable(RegistryAddress to, NodeAccess access) {
+        if (NacosReader.isNacos(to.typed())) {
+            throw new CommandFailedException(
+                    "import does not write to a Nacos server; give --to the URL of a Rollcall node");
+        }
+        return to.namespace().isPresent() ? to : access.inNamespace(to);
     }
 }

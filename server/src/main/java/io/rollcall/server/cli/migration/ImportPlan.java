@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +29,19 @@ record ImportPlan(
     private static final int MAX_BYTES = 1_024 * 1_024; // default of limits.document-kib
 
     static ImportPlan of(Listing source, @Nullable Listing target, long nowMillis) {
+        // Nacos has no timestamps, and the target may have the same address under the id of a Eureka client.
+        UnaryOperator<RegisteredInstance> comparable =
+                source.isOfNacos() ? NacosInstances::asSeenByNacos : UnaryOperator.identity();
         Map<InstanceKey, RegisteredInstance> there = new HashMap<>();
         if (target != null) {
-            target.instances().forEach(instance -> there.put(instance.key(), instance));
+            target.instances().stream().map(comparable).forEach(instance -> there.put(instance.key(), instance));
         }
         ImportPlan plan =
                 new ImportPlan(new ArrayList<>(), new ArrayList<>(), new LinkedHashMap<>(), new LinkedHashMap<>());
         ListingComparison.byKey(source)
                 .values()
-                .forEach(instance -> plan.decide(instance, there.get(instance.key()), nowMillis));
+                .forEach(instance ->
+                        plan.decide(instance, comparable.apply(instance), there.get(instance.key()), nowMillis));
         return plan;
     }
 
@@ -44,7 +49,11 @@ record ImportPlan(
         return instance.instance().lastDirtyTimestamp();
     }
 
-    private void decide(RegisteredInstance instance, @Nullable RegisteredInstance held, long nowMillis) {
+    private void decide(
+            RegisteredInstance instance,
+            RegisteredInstance compared,
+            @Nullable RegisteredInstance held,
+            long nowMillis) {
         String refusal = refusal(instance, nowMillis);
         if (refusal != null) {
             refused.put(instance.key(), refusal);
@@ -54,11 +63,12 @@ record ImportPlan(
             left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
         } else {
             Set<String> names =
-                    ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(instance));
+                    ListingComparison.differing(ListingComparison.fields(held), ListingComparison.fields(compared));
             if (names.isEmpty()) {
                 same.add(instance);
             } else {
-                left.put(instance.key(), "one of the same lastDirtyTimestamp is there that differs in " + names);
+                String which = dirty(instance) == 0 ? "one" : "one of the same lastDirtyTimestamp";
+                left.put(instance.key(), which + " is there that differs in " + names);
             }
         }
     }

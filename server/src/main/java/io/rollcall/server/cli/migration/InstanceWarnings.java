@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.migration;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Excerpt;
 import java.time.Instant;
@@ -54,7 +55,11 @@ final class InstanceWarnings {
                 .findFirst()
                 .ifPresent(host -> found.add("it is reached at " + Excerpt.of(host)
                         + ", which is each caller's own machine: callers elsewhere cannot reach it"));
-        lease(shown, found);
+        if (!Listing.isPersistent(shown)) {
+            lease(shown, found);
+        } else if (shown.instance().status() == InstanceStatus.DOWN) {
+            found.add("it is a persistent entry that is down, and stays so until it is registered again");
+        }
         timestamps(shown, found);
         return found;
     }

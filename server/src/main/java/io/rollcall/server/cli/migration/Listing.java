@@ -3,6 +3,7 @@ package io.rollcall.server.cli.migration;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.UnusableInstance;
+import io.rollcall.server.registry.ConsistencyRules;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,14 @@ record Listing(URI base, List<Application> applications, List<UnusableInstance> 
         return applications.stream()
                 .flatMap(application -> application.instances().stream())
                 .toList();
+    }
+
+    boolean isOfNacos() {
+        return NacosReader.isNacos(base);
+    }
+
+    static boolean isPersistent(RegisteredInstance listed) {
+        return "false".equals(listed.instance().metadata().get(ConsistencyRules.MARK));
     }
 
     String size() {

@@ -6,6 +6,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a registry as Eureka clients do. Tries the usual paths below the given URL. */
@@ -26,8 +29,26 @@ final class ListingReader {
     }
 
     Listing read(RegistryAddress address) {
+        return read(address, address.bases());
+    }
+
+    /** Reads a namespace, or all of a registry that has no namespaces. */
+    Listing read(RegistryAddress address, OptionValue namespace, Consumer<String> notes) {
+        List<URI> inside = address.in(namespace).bases();
+        Listing listing = read(
+                address,
+                Stream.concat(inside.stream(), address.bases().stream())
+                        .distinct()
+                        .toList());
+        if (!inside.contains(listing.base())) {
+            notes.accept(address + " has no namespaces, so all of it is read.");
+        }
+        return listing;
+    }
+
+    private Listing read(RegistryAddress address, List<URI> bases) {
         @Nullable String first = null;
-        for (URI base : address.bases()) {
+        for (URI base : bases) {
             RegistryHttp.Answer answer = http.await(address, http.start(apps(address, base), RegistryHttp.MAX_BYTES));
             if (answer.status() == 404) {
                 continue;
@@ -46,7 +67,7 @@ final class ListingReader {
             throw new CommandFailedException(first);
         }
         throw new CommandFailedException("there is no registry at " + address + ": nothing is found (404) at any of "
-                + address.bases().stream().map(base -> base.getPath() + "apps").toList()
+                + bases.stream().map(base -> base.getPath() + "apps").toList()
                 + "; give the URL that Eureka clients are given");
     }
 

@@ -2,13 +2,12 @@ package io.rollcall.server.cli.migration;
 
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.remote.RegistryAddress;
-import io.rollcall.server.cli.remote.RegistryHttp;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code rollcall diff}: lists the differences between two registries, once or until they stay equal. */
-public final class RegistryDiff {
+final class RegistryDiff {
     static final int EQUAL = 0;
     /** Exit code: the registries differ; with {@code --watch}, they still differed at the timeout. */
     static final int DIFFERENT = 1;
@@ -18,24 +17,18 @@ public final class RegistryDiff {
 
     private static final Duration BETWEEN = Duration.ofSeconds(1);
 
-    private final ListingReader reader;
     private final Console console;
     private final boolean json;
 
-    public RegistryDiff(RegistryHttp http, Console console, boolean json) {
-        this.reader = new ListingReader(http);
+    RegistryDiff(Console console, boolean json) {
         this.console = console;
         this.json = json;
     }
 
-    public int once(RegistryAddress first, RegistryAddress second) {
-        DiffReport report = compare(first, second);
+    int once(Supplier<Listing> first, Supplier<Listing> second) {
+        DiffReport report = DiffReport.of(first.get(), second.get());
         print(report);
         return report.isEqual() ? EQUAL : DIFFERENT;
-    }
-
-    private DiffReport compare(RegistryAddress first, RegistryAddress second) {
-        return DiffReport.of(reader.read(first), reader.read(second));
     }
 
     private void print(DiffReport report) {
@@ -48,7 +41,7 @@ public final class RegistryDiff {
     }
 
     /** Compares every second, until the registries were equal for {@code length} without interruption. */
-    public int watch(RegistryAddress first, RegistryAddress second, Duration length, Duration timeout) {
+    int watch(Supplier<Listing> first, Supplier<Listing> second, Duration length, Duration timeout) {
         long start = console.nanos().getAsLong();
         long equalSince = -1;
         String lastProgress = "";
@@ -57,7 +50,7 @@ public final class RegistryDiff {
             String trouble = "";
             long comparedAt = console.nanos().getAsLong();
             try {
-                report = compare(first, second);
+                report = DiffReport.of(first.get(), second.get());
             } catch (CommandFailedException unread) {
                 trouble = unread.getMessage();
             }

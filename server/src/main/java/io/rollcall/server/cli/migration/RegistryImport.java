@@ -19,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code rollcall import}: copies the instances of one registry to another. Each imported instance gets one lease, as
  * after any registration. It stays if its client renews it at the new registry.
  */
-public final class RegistryImport {
+final class RegistryImport {
     /** Exit code: all instances were imported or already present; in a dry run: would be. */
     static final int DONE = 0;
 
@@ -42,7 +43,7 @@ public final class RegistryImport {
     private final PrintWriter out;
 
     /** @param json whether to print one JSON document instead of lines */
-    public RegistryImport(RegistryHttp http, Console console, boolean json) {
+    RegistryImport(RegistryHttp http, Console console, boolean json) {
         this.http = http;
         this.reader = new ListingReader(http);
         this.console = console;
@@ -51,8 +52,8 @@ public final class RegistryImport {
     }
 
     /** Dry run: prints what an import would do, and changes nothing. */
-    public int dryRun(RegistryAddress from, Optional<RegistryAddress> to) {
-        Listing source = reader.read(from);
+    int dryRun(Supplier<Listing> from, Optional<RegistryAddress> to) {
+        Listing source = from.get();
         ImportPlan plan = plan(source, to.map(reader::read).orElse(null));
         lines(plan.bring().stream().map(RegistryImport::line).toList());
         odd(source);
@@ -66,8 +67,8 @@ public final class RegistryImport {
         return code(source, plan.refused());
     }
 
-    public int run(RegistryAddress from, RegistryAddress to) {
-        Listing source = reader.read(from);
+    int run(Supplier<Listing> from, RegistryAddress to) {
+        Listing source = from.get();
         Listing target = reader.read(to);
         ImportPlan plan = plan(source, target);
         odd(source);
@@ -83,9 +84,14 @@ public final class RegistryImport {
                 + plan.left().size() + " were left, "
                 + (refused.size() + source.unusable().size())
                 + " did not come.");
-        if (came > 0) {
-            out.println("Each lives for one lease now, " + leases(plan.bring())
-                    + ", unless its client comes to this registry, or the node hears of it from --eureka-peers.");
+        List<RegisteredInstance> leased = plan.bring().stream()
+                .filter(each -> !Listing.isPersistent(each) && !refused.containsKey(each.key()))
+                .toList();
+        if (!leased.isEmpty()) {
+            out.println((leased.size() == came ? "Each" : "Each ephemeral one") + " lives for one lease now, "
+                    + leases(leased)
+                    + ", unless its client comes to this registry"
+                    + (source.isOfNacos() ? "." : ", or the node hears of it from --eureka-peers."));
         }
         document(source, plan, refused, false);
         return code(source, refused);
@@ -156,8 +162,10 @@ public final class RegistryImport {
                 + (override == InstanceStatus.UNKNOWN ? "" : " (override " + override + ")") + "  "
                 + HostAndPort.join(
                         Excerpt.of(instance.hostName(), MAX_NAME_LENGTH),
-                        instance.port().number()) + "  lease "
-                + instance.lease().durationSeconds() + " s";
+                        instance.port().number())
+                + (Listing.isPersistent(shown)
+                        ? "  persistent"
+                        : "  lease " + instance.lease().durationSeconds() + " s");
     }
 
     private static String name(InstanceKey key) {

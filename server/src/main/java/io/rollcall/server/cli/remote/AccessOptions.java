@@ -1,18 +1,21 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
+import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.namespace.Namespace;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say how to reach secured nodes. */
+/** The options that say in which namespace to ask, and how to reach secured nodes. */
 public final class AccessOptions {
     @Option(
             names = "--trusted-file",
@@ -28,6 +31,12 @@ public final class AccessOptions {
                     "File with one line name:password, for each URL that has none. Default: ROLLCALL_CREDENTIALS_FILE.")
     private @Nullable String credentialsFile;
 
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description = "The namespace of the instances. Default: ROLLCALL_NAMESPACE, or public.")
+    private @Nullable String namespace;
+
     /** Reads the files. */
     public NodeAccess open(Console console) {
         Optional<OptionValue> trusted = OptionValue.of(trustedFile, CommandVariable.TRUSTED_FILE, console);
@@ -36,7 +45,17 @@ public final class AccessOptions {
                 trusted.map(AccessOptions::open),
                 OptionValue.of(credentialsFile, CommandVariable.CREDENTIALS_FILE, console)
                         .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
-                credentialsFile != null);
+                credentialsFile != null,
+                OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked));
+    }
+
+    private static OptionValue checked(OptionValue namespace) {
+        try {
+            var unused = new Namespace(namespace.value());
+            return namespace;
+        } catch (InvalidInstanceException wrong) {
+            throw new CommandFailedException(namespace.source() + ": " + wrong.getMessage());
+        }
     }
 
     private static TrustedFile open(OptionValue file) {

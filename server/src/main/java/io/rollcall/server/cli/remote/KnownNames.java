@@ -22,7 +22,11 @@ public record KnownNames(NodeClient node) {
         List<String> known = node.get("applications", OverviewDocument.class).applications().stream()
                 .map(OverviewDocument.Application::name)
                 .toList();
-        return unknown("no instance of " + app + " is registered", app, known, "rollcall ls lists what is");
+        return unknown(
+                "no instance of " + app + " is registered",
+                app,
+                known,
+                "rollcall ls" + node.namespaceOption() + " lists what is");
     }
 
     /** Explains that an instance is not known, or not even its application. */
@@ -34,7 +38,8 @@ public record KnownNames(NodeClient node) {
                         node.as(ApplicationDocument.class, application).instances().stream()
                                 .map(ListedInstance::id)
                                 .toList(),
-                        "rollcall ls " + PrintedText.argument(key.app()) + " lists those that it has"))
+                        "rollcall ls " + PrintedText.argument(key.app()) + node.namespaceOption()
+                                + " lists those that it has"))
                 .orElseGet(() -> unknownApplication(key.app()));
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.config.CommandVariable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,8 @@ public record NodeAccess(
         Optional<Path> trustedPath,
         Optional<TrustedFile> trusted,
         Optional<String> credentials,
-        boolean areCredentialsTyped) {
+        boolean areCredentialsTyped,
+        Optional<OptionValue> namespace) {
     public RegistryHttp http(Duration within) {
         return new RegistryHttp(within, trusted);
     }
@@ -41,6 +43,11 @@ public record NodeAccess(
         return addresses;
     }
 
+    /** Returns the address of the chosen namespace. Fails if the URL names another one. */
+    public RegistryAddress inNamespace(RegistryAddress address) {
+        return namespace.map(address::in).orElse(address);
+    }
+
     /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */
     public List<RegistryAddress> ownNodes(Map<String, String> environment) {
         return CommandVariable.AT
@@ -56,7 +63,7 @@ public record NodeAccess(
         }
         RegistryAddress typed = RegistryAddress.parse(what, url);
         return new RegistryAddress(typed.typed(), typed.authorization().or(() -> ownNodes(environment).stream()
-                .filter(own -> own.root().equals(typed.root()))
+                .filter(own -> own.isSameNode(typed))
                 .findFirst()
                 .flatMap(RegistryAddress::authorization)));
     }

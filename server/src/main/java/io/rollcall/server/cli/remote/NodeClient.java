@@ -6,6 +6,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +51,12 @@ public final class NodeClient {
 
     /** Creates a client that waits {@code within} for an answer of one node. */
     public static NodeClient of(NodeAccess access, OptionValue at, Duration within) {
-        return new NodeClient(access, access.http(within), access.nodes(at.source(), at.value()));
+        return new NodeClient(
+                access,
+                access.http(within),
+                access.nodes(at.source(), at.value()).stream()
+                        .map(access::inNamespace)
+                        .toList());
     }
 
     /** Joins names to a path, each of them encoded. */
@@ -65,6 +71,20 @@ public final class NodeClient {
         return addresses.stream()
                 .map(address -> new NodeClient(access, http, List.of(address)))
                 .toList();
+    }
+
+    public Namespace namespace() {
+        return addresses
+                .get(0)
+                .namespace()
+                .filter(Namespace::isName)
+                .map(Namespace::new)
+                .orElse(Namespace.PUBLIC);
+    }
+
+    /** Returns what a suggested command must end with to concern the same namespace. */
+    public String namespaceOption() {
+        return namespace().isPublic() ? "" : " --namespace " + namespace();
     }
 
     /** Reads the clock of the first node. */
@@ -207,6 +227,10 @@ public final class NodeClient {
         }
         boolean isUnknownPath = json.path("title").asText().equals("Not Found");
         if (answer.status() / 100 != 2 && (!json.has("detail") || isUnknownPath)) {
+            if (isUnknownPath && address.namespace().isPresent()) {
+                throw new CommandFailedException(
+                        address + " answers 404: is its URL right, and does its release have namespaces?");
+            }
             throw notRollcall(address, Integer.toString(answer.status()));
         }
         return new Answer(answer.status(), json);

@@ -2,6 +2,8 @@ package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.ServerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.console.OptionValue;
+import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.discovery.UnderscoredUrl;
 import java.net.URI;
@@ -41,6 +43,31 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
         return new RegistryAddress(typed, authorization.or(() -> credentials.map(CredentialsFile::basic)));
     }
 
+    /** Returns the address of a namespace of this registry. */
+    public RegistryAddress in(OptionValue namespace) {
+        try {
+            return new RegistryAddress(
+                    ServerAddress.of(typed, "").inNamespace(namespace.value()).base(), authorization);
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandFailedException(
+                    namespace.source() + ": " + PrintedText.printable(String.valueOf(wrong.getMessage())));
+        }
+    }
+
+    /** The namespace that the URL names. */
+    public Optional<String> namespace() {
+        return ServerAddress.of(typed, "").namespace();
+    }
+
+    /** Whether both addresses lead to the same node, in any namespaces. */
+    boolean isSameNode(RegistryAddress other) {
+        return withoutNamespace().equals(other.withoutNamespace());
+    }
+
+    private String withoutNamespace() {
+        return root().toString().replaceFirst("(?<!/)/ns/[^/]+/$", "/");
+    }
+
     private static CommandFailedException wrong(String what, String why) {
         return new CommandFailedException(
                 "the URL of " + what + " " + why + "; use one such as http://127.0.0.1:8761/eureka/");
@@ -59,12 +86,15 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
         return typed.resolve(typed.getRawPath().replaceFirst("/(eureka/v2|eureka|v2)/$", "/"));
     }
 
+    /** Returns {@code name:password}. Never print it. */
+    public Optional<String> credentials() {
+        return authorization.map(basic ->
+                new String(Base64.getDecoder().decode(basic.replaceFirst("^Basic ", "")), StandardCharsets.UTF_8));
+    }
+
     /** Returns the URL with which Eureka clients call this registry. It contains the credentials, so never print it. */
     public URI serviceUrl() {
-        String user = authorization
-                .map(basic -> new String(
-                        Base64.getDecoder().decode(basic.replaceFirst("^Basic ", "")), StandardCharsets.UTF_8))
-                .orElse(null);
+        String user = credentials().orElse(null);
         URI url = root().resolve("eureka/");
         try {
             return new URI(url.getScheme(), user, url.getHost(), url.getPort(), url.getPath(), null, null);

@@ -72,7 +72,8 @@ public final class AccessCommand {
                 index = "1",
                 paramLabel = "ROLE",
                 description = "read, register=APPLICATIONS (names with commas between, * for any part of one), operate,"
-                        + " eureka or admin.")
+                        + " eureka or admin. read@NAMESPACES, register@NAMESPACES=APPLICATIONS and operate@NAMESPACES"
+                        + " apply only in those namespaces.")
         private String role = "";
 
         @Option(

@@ -20,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What several nodes list of an application, and which of its instances came and went lately.
  *
+ * @param scope the option of its namespace, for suggested commands
  * @param nodes at least one
  * @param failures why others could not be asked
  */
-record ApplicationReport(String app, List<Findings> nodes, List<String> failures) implements WhyCommand.Report {
+record ApplicationReport(String app, String scope, List<Findings> nodes, List<String> failures)
+        implements WhyCommand.Report {
     /**
      * What one node knows.
      *
@@ -81,7 +83,7 @@ record ApplicationReport(String app, List<Findings> nodes, List<String> failures
         if (!past.isEmpty()) {
             out.println("Recent changes:");
             past.forEach(event -> out.println("- " + event.lineWithId()));
-            out.println("All about one instance: rollcall why " + PrintedText.argument(app) + " ID");
+            out.println("All about one instance: rollcall why " + PrintedText.argument(app) + " ID" + scope);
         }
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }

@@ -68,13 +68,13 @@ public final class WhyCommand implements Subcommand {
     private static Report ofInstance(InstanceKey key, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
         var nodes = askEach(all, node -> NodeQuestions.findings(new InstanceClient(node, key), now), failures);
-        return WhyReport.of(key, nodes, failures, now);
+        return WhyReport.of(all.namespace().key(key.app(), key.id()), nodes, failures, now);
     }
 
     private static Report ofApplication(String app, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
         var nodes = askEach(all, node -> ApplicationReport.Findings.ask(node, app, now), failures);
-        return new ApplicationReport(app, nodes, failures);
+        return new ApplicationReport(app, all.namespaceOption(), nodes, failures);
     }
 
     /** Returns at least one answer, and adds to {@code failures} why other nodes gave none. */

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.why;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
@@ -19,10 +20,10 @@ record WhyReport(
         InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures)
         implements WhyCommand.Report {
 
-    /** @param nodes at least one */
+    /** Explains an instance, given by its stored key, from what at least one node knows. */
     static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
         List<PastEvent> past = PastEvent.merged(nodes.stream().map(NodeFindings::history));
-        return new WhyReport(key, Diagnosis.of(key, nodes, past, now), nodes, past, failures);
+        return new WhyReport(Namespace.shown(key), Diagnosis.of(key, nodes, past, now), nodes, past, failures);
     }
 
     @Override

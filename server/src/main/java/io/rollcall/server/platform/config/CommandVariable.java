@@ -8,6 +8,7 @@ import java.util.Optional;
 /** An environment variable that stands for an option of the commands that ask a node. A node ignores it in silence. */
 public enum CommandVariable {
     AT,
+    NAMESPACE,
     TRUSTED_FILE,
     CREDENTIALS_FILE;
 

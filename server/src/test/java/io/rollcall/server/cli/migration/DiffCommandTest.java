@@ -87,13 +87,13 @@ class DiffCommandTest {
                         next.run();
                     }
                 });
-        RegistryDiff command =
-                new RegistryDiff(new RegistryHttp(Duration.ofMinutes(1), Optional.empty()), around, false);
-        return command.watch(
-                RegistryAddress.parse("FIRST", ours.url()),
-                RegistryAddress.parse("SECOND", theirs.url()),
-                length,
-                timeout);
+        ListingReader reader = new ListingReader(new RegistryHttp(Duration.ofMinutes(1), Optional.empty()));
+        return new RegistryDiff(around, false)
+                .watch(
+                        () -> reader.read(RegistryAddress.parse("FIRST", ours.url())),
+                        () -> reader.read(RegistryAddress.parse("SECOND", theirs.url())),
+                        length,
+                        timeout);
     }
 
     @Test

@@ -108,6 +108,13 @@ public final class Fields {
         return all;
     }
 
+    public List<String> texts(String name) {
+        if (!object.path(name).isArray()) {
+            throw wrong(name, "a list of texts");
+        }
+        return object.path(name).valueStream().map(JsonNode::asText).toList();
+    }
+
     /** An object of texts, or the text {@code a=1,b=2}. Leaves out entries whose value is null. */
     public Map<String, String> pairs(String name) {
         Map<String, String> pairs = new LinkedHashMap<>();
