@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
@@ -12,6 +11,7 @@ import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.view.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +45,20 @@ final class NacosInstances {
      */
     static RegisteredInstance asSeenByNacos(RegisteredInstance listed) {
         Instance instance = listed.instance();
-Endpoint endpoint = new Endpoint(instance.key(), instance.ipAddr(), instance.hostName(), instance.port(), instance.securePort(), instance.status(), listed.registration().overriddenStatus(), instance.metadata(), !Listing.isPersistent(listed), instance.lastDirtyTimestamp());
-try {
+        Endpoint endpoint = new Endpoint(
+                instance.key(),
+                instance.ipAddr(),
+                instance.hostName(),
+                instance.port(),
+                instance.securePort(),
+                instance.status(),
+                listed.registration().overriddenStatus(),
+                instance.metadata(),
+                !Listing.isPersistent(listed),
+                instance.lastDirtyTimestamp());
+        try {
             return ServiceName.of(instance.app(), null)
-                    .flatMap(service -> InstanceMapping.toNacos(endpoint)
-                            .map(seen -> mapped(service, seen)))
+                    .flatMap(service -> InstanceMapping.toNacos(endpoint).map(seen -> mapped(service, seen)))
                     .map(seen -> new RegisteredInstance(seen, Registration.NONE))
                     .orElse(listed);
         } catch (InvalidInstanceException unseen) {
