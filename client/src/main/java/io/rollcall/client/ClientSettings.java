@@ -56,7 +56,6 @@ public record ClientSettings(
      * @param enabled whether the registry is read at all
      * @param interval time between two polls
      * @param snapshot file for a start without servers; null for none
-     * @param namespace the namespace of all servers; empty for those that their URLs name
      */
     public record LookUp(
             boolean enabled,

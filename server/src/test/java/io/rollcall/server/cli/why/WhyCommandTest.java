@@ -146,7 +146,7 @@ class WhyCommandTest {
     @Test
     void an_expired_instance_is_explained_by_what_holds_it() {
         InstanceFacts facts = new InstanceFacts(
-                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP'}"),
+                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP','instance':{}}"),
                 read(
                         ListedInstance.class,
                         "{'mode':'ephemeral'}",
@@ -187,7 +187,7 @@ class WhyCommandTest {
 
     private static NodeFindings findings(String node, String listed) {
         InstanceFacts facts = new InstanceFacts(
-                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP'}"),
+                read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP','instance':{}}"),
                 read(ListedInstance.class, "{'mode':'ephemeral'}", listed));
         return new NodeFindings(node, Optional.of(facts), "", null, List.of());
     }
