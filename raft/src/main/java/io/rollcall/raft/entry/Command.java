@@ -5,13 +5,14 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import java.util.Optional;
 
 /**
  * A change to one persistent entry. Each member decides when it applies the command, from the entry's state at that
  * point of the log, whether the change takes place; so all members decide alike.
  *
- * <p>The key must be {@linkplain InstanceKey#requireAddressable() addressable}; the store refuses other keys.
+ * <p>The key must be {@linkplain Namespace#requireStorable storable}; the store refuses other keys.
  */
 public sealed interface Command {
     InstanceKey key();
@@ -21,7 +22,7 @@ public sealed interface Command {
     /** Reason why no store accepts this command, whatever its state; empty if it is acceptable. */
     default Optional<String> refusal() {
         try {
-            key().requireAddressable();
+            Namespace.requireStorable(key());
             return Optional.empty();
         } catch (InvalidInstanceException invalid) {
             return Optional.of(String.valueOf(invalid.getMessage()));

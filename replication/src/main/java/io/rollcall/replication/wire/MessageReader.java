@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.smile.SmileFactory;
 import com.fasterxml.jackson.dataformat.smile.SmileParser;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Bucket;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
@@ -257,7 +258,8 @@ final class MessageReader implements Closeable {
 
     /** Rejects a key that a path cannot name: no registry accepts one, so no valid message contains one. */
     InstanceKey key() throws IOException {
-        return InstanceKey.sharing(name("app"), name("instanceId")).requireAddressable();
+        return Namespace.requireStorable(
+                InstanceKey.sharing(text("app", Namespace.MAX_STORED_LENGTH), name("instanceId")));
     }
 
     RecordName recordName() throws IOException {

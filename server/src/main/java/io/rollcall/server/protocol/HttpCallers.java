@@ -4,6 +4,7 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.ReplicationHeaders;
 import io.rollcall.server.registry.Caller;
@@ -28,6 +29,12 @@ public final class HttpCallers {
 
     /** For a route of Eureka servers. Throws a {@link ProblemException} with 403 if this node does not trust the sender. */
     public static Caller eurekaServer(Registry registry, HttpRequestPacket request) {
+        if (!ContextPath.namespace(request).isPublic()) {
+            throw new ProblemException(
+                    403,
+                    "Not allowed",
+                    "Eureka servers replicate only the namespace public; remove /ns/NAME from the peer's URL");
+        }
         var sender = new EurekaPeerRequests.Sender(
                 ClientAddress.of(request.getConnection()),
                 request.getHeader("Authorization"),

@@ -2,7 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.settings.ApplicationPattern;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ public record ConsistencyRules(List<String> persistentApplications) {
             return asked.get();
         }
         return markedMode.orElseGet(
-                () -> persistentApplications.stream().anyMatch(app -> ApplicationPattern.matches(app, instance.app()))
+                () -> persistentApplications.stream().anyMatch(app -> Namespace.matches(app, instance.app()))
                         ? Mode.PERSISTENT
                         : Mode.EPHEMERAL);
     }

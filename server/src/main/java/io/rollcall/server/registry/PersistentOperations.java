@@ -2,6 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
@@ -9,7 +10,6 @@ import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.checks.CheckSpec;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
 
     Outcome apply(Change change, Precondition precondition, Caller caller) {
         InstanceKey key = change.key();
-        Namespace.shown(key).requireAddressable();
+        Namespace.requireStorable(key);
         if (precondition instanceof Precondition.Registered) {
             return new Outcome.Refused(
                     Outcome.Reason.WRONG_MODE, "a persistent entry has no lastDirtyTimestamp to compare");

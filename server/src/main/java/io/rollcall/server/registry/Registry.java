@@ -3,13 +3,13 @@ package io.rollcall.server.registry;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -86,7 +86,7 @@ public final class Registry {
 
     private Outcome register(Change.Register register, Caller caller) {
         InstanceKey key = register.key();
-        Namespace.shown(key).requireAddressable();
+        Namespace.requireStorable(key);
         if (caller.isEurekaServer()) {
             return fromEurekaServer(register, caller);
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
@@ -7,7 +8,6 @@ import io.rollcall.server.cli.remote.AccessOptions;
 import io.rollcall.server.cli.remote.NodeAccess;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.platform.namespace.Namespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.why;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;

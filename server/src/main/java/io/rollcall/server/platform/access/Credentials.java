@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Namespace;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -95,13 +96,14 @@ public final class Credentials {
         return known.lines(name);
     }
 
-    /** Whether the access file still has the name and secret of a line. */
-    public boolean isCurrent(AccessFile.Entry entry) {
-        return known.current(entry) != null;
-    }
-
     /** Creates a Bearer token that has the rights of a line for some hours. */
     public String loginToken(AccessFile.Entry entry) {
         return tokens.issue(entry);
+    }
+
+    /** Whether the name and secret of a line may still read a namespace. */
+    public boolean mayStillRead(AccessFile.Entry entry, Namespace namespace) {
+        AccessFile.Entry current = known.current(entry);
+        return current != null && current.identity().mayRead(namespace);
     }
 }

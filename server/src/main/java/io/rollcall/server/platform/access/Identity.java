@@ -2,7 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

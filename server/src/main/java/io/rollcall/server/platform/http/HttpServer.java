@@ -149,7 +149,7 @@ public final class HttpServer implements AutoCloseable {
         return access == null ? !route.isForAnyone() : Admission.identity(request) != null;
     }
 
-    /** Corrects the spelling of a path, and removes the context path unless the whole path is that of a route. */
+    /** Corrects the spelling of a path, and removes its prefixes. The context path stays if it is part of a route. */
     private static Consumer<HttpRequestPacket> plainPaths(RouteTable routes, String prefix) {
         if (!prefix.isEmpty() && routes.knows(prefix.getBytes(StandardCharsets.US_ASCII), 0, prefix.length())) {
             log.warn("http.context-path: {} is the path of a route, so the page is only at /; choose another", prefix);
@@ -162,6 +162,9 @@ public final class HttpServer implements AutoCloseable {
             ByteChunk path = HeaderBytes.path(request);
             if (context.isStartOf(path) && !routes.knows(path.getBuffer(), path.getStart(), path.getEnd())) {
                 context.remove(request, path);
+                spelling.correct(written);
+            }
+            if (ContextPath.removeNamespace(request, HeaderBytes.path(request))) {
                 spelling.correct(written);
             }
         };

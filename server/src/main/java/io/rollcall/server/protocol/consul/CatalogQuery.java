@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.consul;
 
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import java.util.List;
 
 /** What a request reads. Equal queries have the same answer. */

@@ -3,8 +3,9 @@ package io.rollcall.server.protocol.consul;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.http.reply.ProblemException;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.server.platform.http.route.ContextPath;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +58,12 @@ record CatalogRequest(Request request) {
         if (!name.isEmpty() && !Namespace.isName(name)) {
             throw ProblemException.badRequest("ns: '" + Excerpt.of(name) + "' is not the name of one namespace");
         }
-        return name.isEmpty() ? Namespace.PUBLIC : new Namespace(name);
+        Namespace inPath = ContextPath.namespace(request.getRequest());
+        Namespace asked = name.isEmpty() ? inPath : new Namespace(name);
+        if (!inPath.isPublic() && !asked.equals(inPath)) {
+            throw ProblemException.badRequest("ns is " + asked + ", but the path names the namespace " + inPath);
+        }
+        return asked;
     }
 
     CatalogQuery.Instances instances() {

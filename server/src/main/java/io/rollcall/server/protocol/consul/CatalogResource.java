@@ -9,6 +9,7 @@ import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.NodeContext;
@@ -53,7 +54,7 @@ public final class CatalogResource implements DirectResource {
 
     @GET
     @Path("catalog/services")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
     public Reply names(Request request, byte[] body) {
         CatalogRequest asked = new CatalogRequest(request);
         return answer(asked, new CatalogQuery.Names(asked.namespace()));
@@ -61,7 +62,7 @@ public final class CatalogResource implements DirectResource {
 
     @GET
     @Path("health/service/{name}")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
     public Reply instances(Request request, byte[] body) {
         CatalogRequest asked = new CatalogRequest(request);
         return answer(asked, asked.instances());
@@ -69,7 +70,7 @@ public final class CatalogResource implements DirectResource {
 
     @GET
     @Path("health/state/any")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true, tokenHeader = TOKEN)
     public Reply checks(Request request, byte[] body) {
         CatalogRequest asked = new CatalogRequest(request);
         return answer(asked, new CatalogQuery.Checks(asked.namespace()));
@@ -78,7 +79,7 @@ public final class CatalogResource implements DirectResource {
     /** Prometheus asks for the name of the data center. */
     @GET
     @Path("agent/self")
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, tokenHeader = TOKEN)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, immediate = true, tokenHeader = TOKEN)
     public Reply agent(Request request, byte[] body) {
         String document = "{\"Config\":{\"Datacenter\":\"" + CatalogJson.DATACENTER + "\"}}";
         return Reply.of(200, Map.of("Content-Type", "application/json"), document.getBytes(StandardCharsets.UTF_8));
@@ -112,7 +113,7 @@ public final class CatalogResource implements DirectResource {
             return new Problem(503, "No room", full.get(), FULL_RETRY_SECONDS).reply();
         }
         watches.pollers().polled(address, time);
-        BooleanSupplier hasAccess = Admission.whileCurrent(request.getRequest());
+        BooleanSupplier hasAccess = Admission.whileCurrent(request.getRequest(), query.namespace());
         CompletableFuture<Void> over = blocking.await(query, index, time);
         CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));
         return new Reply.Held(over, () -> hasAccess.getAsBoolean() ? current(query) : accessEnded());

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.dns;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.platform.network.Networks;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.Finding;

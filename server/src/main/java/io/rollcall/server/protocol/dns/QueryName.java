@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.dns;
 
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.registry.routing.Target;
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -29,7 +30,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, bo
     @HEAD
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedList.class)
     public Reply all(Request request, byte[] body) {
-        return render(Query.ALL, request.getRequest());
+        return render(new Query.All(ContextPath.namespace(request.getRequest())), request.getRequest());
     }
 
     @GET
@@ -38,7 +39,9 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, bo
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true, fastPath = CachedDelta.class)
     public Reply delta(Request request, byte[] body) {
         // After a 403, clients read the full list. Spring clients would try to decode a body, and stop refreshing.
-        return deltaEnabled ? render(Query.DELTA, request.getRequest()) : Reply.empty(403);
+        return deltaEnabled
+                ? render(new Query.Delta(ContextPath.namespace(request.getRequest())), request.getRequest())
+                : Reply.empty(403);
     }
 
     private Reply render(Query query, HttpRequestPacket request) {
@@ -75,14 +78,16 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, bo
     record CachedList(ApplicationListResource lists) implements FastPath {
         @Override
         public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
-            return lists.cached(Query.ALL, request, mostBytes);
+            return lists.cached(new Query.All(ContextPath.namespace(request)), request, mostBytes);
         }
     }
 
     record CachedDelta(ApplicationListResource lists) implements FastPath {
         @Override
         public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
-            return lists.deltaEnabled ? lists.cached(Query.DELTA, request, mostBytes) : null;
+            return lists.deltaEnabled
+                    ? lists.cached(new Query.Delta(ContextPath.namespace(request)), request, mostBytes)
+                    : null;
         }
     }
 }

@@ -1,11 +1,14 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.HttpCallers;
@@ -39,9 +42,9 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Inst
     @GET
     @Path("{app}")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response application(@PathParam("app") String app, @Context Request request) {
+    public Response application(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
         Rendering rendering = Negotiation.list(request.getRequest());
-        Answer answer = reader.read(new Query.OneApplication(InstanceKey.appName(app)), rendering);
+        Answer answer = reader.read(new Query.OneApplication(namespace.stored(app)), rendering);
         return answer == null ? Response.status(404).build() : Negotiation.response(answer, rendering);
     }
 
@@ -72,6 +75,7 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Inst
                     + incoming.key().app());
         }
         Admission.audit(request, incoming.key()::toString);
-        return new Change.Register(incoming, mode);
+        Instance stored = ContextPath.namespace(request).stored(incoming.instance());
+        return new Change.Register(new RegisteredInstance(stored, incoming.registration()), mode);
     }
 }

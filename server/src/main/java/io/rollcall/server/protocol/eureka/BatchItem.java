@@ -9,6 +9,7 @@ import io.rollcall.client.wire.InstanceDraft;
 import io.rollcall.client.wire.InstanceReader;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.WholeNumber;
 import java.io.IOException;
 import java.math.RoundingMode;
@@ -131,7 +132,7 @@ record BatchItem(
     }
 
     InstanceKey key() {
-        return new InstanceKey(appName == null ? "" : appName, id == null ? "" : id);
+        return Namespace.PUBLIC.key(appName == null ? "" : appName, id == null ? "" : id);
     }
 
     InstanceStatus requiredStatus() {

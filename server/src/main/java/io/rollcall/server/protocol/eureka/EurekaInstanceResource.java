@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.eureka;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -37,8 +37,11 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response get(
-            @PathParam("app") String app, @PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance held = registry.get(new InstanceKey(app, id));
+            @Context Namespace namespace,
+            @PathParam("app") String app,
+            @PathParam("id") String id,
+            @HeaderParam("Accept") @Nullable String accept) {
+        LiveInstance held = registry.get(namespace.key(app, id));
         if (held == null) {
             return Response.status(404).build();
         }
@@ -54,6 +57,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             immediate = true,
             fastPath = FastRenewals.class)
     public Response renew(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
@@ -64,7 +68,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
         // Clients send any text here, also none. The registry uses the value only if a Eureka server sends it.
         InstanceStatus claimed =
                 overridden == null ? null : InstanceStatus.exact(overridden).orElse(null);
-        Outcome outcome = registry.renew(new InstanceKey(app, id), Parameters.dirty(dirty), claimed, caller);
+        Outcome outcome = registry.renew(namespace.key(app, id), Parameters.dirty(dirty), claimed, caller);
         if (outcome instanceof Outcome.Conflict newer) {
             Rendering.Format format = Negotiation.instanceFormat(accept);
             return Negotiation.response(409, reader.instance(newer.held(), format), format);
@@ -80,15 +84,19 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             immediate = true,
             fastPath = FastCancels.class)
     public CompletionStage<Response> cancel(
-            @PathParam("app") String app, @PathParam("id") String id, @Context Request request) {
+            @Context Namespace namespace,
+            @PathParam("app") String app,
+            @PathParam("id") String id,
+            @Context Request request) {
         Caller caller = HttpCallers.of(registry, request.getRequest());
-        return apply(new Change.Cancel(new InstanceKey(app, id)), caller);
+        return apply(new Change.Cancel(namespace.key(app, id)), caller);
     }
 
     @PUT
     @Path("status")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> setStatus(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("value") @Nullable String value,
@@ -97,13 +105,14 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
         Caller caller = HttpCallers.of(registry, request.getRequest());
         InstanceStatus status = Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return apply(new Change.SetStatus(new InstanceKey(app, id), status, stamp), caller);
+        return apply(new Change.SetStatus(namespace.key(app, id), status, stamp), caller);
     }
 
     @DELETE
     @Path("status")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> clearStatus(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("value") @Nullable String value,
@@ -112,18 +121,22 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
         Caller caller = HttpCallers.of(registry, request.getRequest());
         InstanceStatus status = value == null ? InstanceStatus.UNKNOWN : Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return apply(new Change.ClearStatus(new InstanceKey(app, id), status, stamp), caller);
+        return apply(new Change.ClearStatus(namespace.key(app, id), status, stamp), caller);
     }
 
     @PUT
     @Path("metadata")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> putMetadata(
-            @PathParam("app") String app, @PathParam("id") String id, @Context UriInfo uri, @Context Request request) {
+            @Context Namespace namespace,
+            @PathParam("app") String app,
+            @PathParam("id") String id,
+            @Context UriInfo uri,
+            @Context Request request) {
         Caller caller = HttpCallers.of(registry, request.getRequest());
         Map<String, String> pairs = new LinkedHashMap<>();
         uri.getQueryParameters().forEach((name, values) -> pairs.put(name, values.get(0)));
-        return apply(new Change.PutMetadata(new InstanceKey(app, id), pairs), caller);
+        return apply(new Change.PutMetadata(namespace.key(app, id), pairs), caller);
     }
 
     private CompletionStage<Response> apply(Change change, Caller caller) {

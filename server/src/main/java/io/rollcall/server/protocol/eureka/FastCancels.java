@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
-import io.rollcall.server.platform.http.wire.HeaderBytes;
 import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
@@ -24,8 +23,7 @@ record FastCancels(Registry registry) implements FastPath {
                 || !PlainHead.hasPlainHeaders(request.getHeaders(), false)) {
             return null;
         }
-        InstanceKey key =
-                PlainHead.instance(HeaderBytes.bytes(request.getRequestURIRef().getRequestURIBC()));
+        InstanceKey key = PlainHead.instance(request);
         LiveInstance held = key == null ? null : registry.get(key);
         if (held == null) {
             return null;

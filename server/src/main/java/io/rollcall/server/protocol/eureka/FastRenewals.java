@@ -34,8 +34,7 @@ record FastRenewals(Registry registry) implements FastPath {
         if (request.getContentLength() > 0 || !PlainHead.hasPlainHeaders(request.getHeaders(), false)) {
             return null;
         }
-        InstanceKey key =
-                PlainHead.instance(HeaderBytes.bytes(request.getRequestURIRef().getRequestURIBC()));
+        InstanceKey key = PlainHead.instance(request);
         long dirty = dirty(request.getQueryStringDC());
         if (key == null || dirty == NOT_PLAIN) {
             return null;

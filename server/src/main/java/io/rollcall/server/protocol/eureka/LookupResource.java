@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -23,8 +24,9 @@ public record LookupResource(RegistryReader reader) {
     @GET
     @Path("instances/{id}")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response instance(@PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance found = reader.firstWithId(id);
+    public Response instance(
+            @Context Namespace namespace, @PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
+        LiveInstance found = reader.firstWithId(namespace, id);
         if (found == null) {
             return Response.status(404).build();
         }
@@ -37,9 +39,12 @@ public record LookupResource(RegistryReader reader) {
     @Path("{kind:vips|svips}/{vip}")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response virtualAddress(
-            @PathParam("kind") String kind, @PathParam("vip") String vip, @Context Request request) {
+            @Context Namespace namespace,
+            @PathParam("kind") String kind,
+            @PathParam("vip") String vip,
+            @Context Request request) {
         Rendering rendering = Negotiation.list(request.getRequest());
-        Answer answer = reader.read(new Query.VirtualAddress(vip, kind.equals("svips")), rendering);
+        Answer answer = reader.read(new Query.VirtualAddress(namespace, vip, kind.equals("svips")), rendering);
         return answer == null ? Response.status(404).build() : Negotiation.response(answer, rendering);
     }
 }

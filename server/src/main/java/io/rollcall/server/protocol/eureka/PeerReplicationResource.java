@@ -6,6 +6,7 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.InstanceDraft;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -121,7 +122,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
         try {
             incoming = draft.registration(wall.millis());
             incoming.key().requireAddressable();
-            String expected = item.key().app();
+            String expected = Namespace.shown(item.key().app());
             if (!incoming.key().app().equals(expected)) {
                 throw new InvalidInstanceException("Mismatched appName, expecting " + expected + " but was "
                         + incoming.key().app());

@@ -1,10 +1,12 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.ReplicationHeaders;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
 import java.nio.charset.StandardCharsets;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
 import org.glassfish.grizzly.http.util.MimeHeaders;
@@ -38,8 +40,9 @@ final class PlainHead {
         return at == end || buffer[at] == '.' ? -1 : at;
     }
 
-    /** The instance that a path names; null if it names none or needs decoding. */
-    static @Nullable InstanceKey instance(@Nullable ByteChunk path) {
+    /** The stored key that a path names; null if it names none or needs decoding. */
+    static @Nullable InstanceKey instance(HttpRequestPacket request) {
+        ByteChunk path = HeaderBytes.bytes(request.getRequestURIRef().getRequestURIBC());
         if (path == null) {
             return null;
         }
@@ -47,7 +50,7 @@ final class PlainHead {
         int end = path.getEnd();
         int id = startOfName(buffer, path.getStart(), end);
         int app = id < 0 ? -1 : startOfName(buffer, path.getStart(), id - 1);
-        return app < 0 ? null : new InstanceKey(text(buffer, app, id - 1), text(buffer, id, end));
+        return app < 0 ? null : ContextPath.namespace(request).key(text(buffer, app, id - 1), text(buffer, id, end));
     }
 
     static String text(byte[] buffer, int start, int end) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -7,6 +8,7 @@ import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.view.Rendering;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 
 /** The status overrides, at the only path of the Netflix server that has no version. */
@@ -14,7 +16,7 @@ import jakarta.ws.rs.core.Response;
 public record ServerInfoResource(RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response overrides() {
-        return Negotiation.response(200, reader.overrides(), Rendering.Format.JSON);
+    public Response overrides(@Context Namespace namespace) {
+        return Negotiation.response(200, reader.overrides(namespace), Rendering.Format.JSON);
     }
 }

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.AcceptedTypes;
 import jakarta.ws.rs.DefaultValue;
@@ -17,7 +18,7 @@ public record MetricsResource(MetricsRegistry metrics) {
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
     @GET
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    @RoutePolicy(role = Role.READ, scope = Scope.PUBLIC, pool = WorkerPool.READS)
     public Response scrape(@HeaderParam("Accept") @DefaultValue("*/*") String accept) {
         AcceptedTypes accepted = AcceptedTypes.read(accept);
         String format = accepted.openMetrics() > accepted.plainText() ? OPEN_METRICS : PROMETHEUS;

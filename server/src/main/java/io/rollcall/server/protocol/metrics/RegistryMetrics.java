@@ -2,11 +2,14 @@ package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -15,22 +18,29 @@ record RegistryMetrics(PersistentEntries entries, RegistryReader reader) impleme
     /** With more applications, the metric that has a label for each would burden Prometheus. */
     private static final int MOST_APPLICATIONS = 1_000;
 
+    private static final int MOST_NAMESPACES = 100;
+
     @Override
     public void read(MetricPage page) {
         Map<String, StatusCounts> applications = reader.counts();
+        Map<Namespace, StatusCounts> namespaces = reader.namespaces();
         StatusCounts persistent = entries.statuses();
         Metric instances = page.gauge("registry_instances", "Instances that clients see", "mode", "status");
         for (InstanceStatus status : InstanceStatus.values()) {
-            int all = applications.values().stream()
+            int all = namespaces.values().stream()
                     .mapToInt(counts -> counts.of(status))
                     .sum();
             // The list may have changed between the two counts.
             instances.add(Math.max(0, all - persistent.of(status)), "ephemeral", status.name());
             instances.add(persistent.of(status), "persistent", status.name());
         }
-        page.gauge("registry_applications", "Applications that clients see").add(applications.size());
+        page.gauge("registry_applications", "Applications that clients see")
+                .add(namespaces.keySet().stream()
+                        .mapToInt(reader::applicationCount)
+                        .sum());
+        addNamespaces(page, namespaces);
         page.gauge("registry_view_version", "Version of the list, which rises with each change")
-                .add(reader.version());
+                .add(reader.version(Namespace.PUBLIC));
         page.counter("registry_renderings_total", "Answers that were rendered, because no current one was cached")
                 .add(reader.renderings());
         Metric renderTimes = page.histogram(
@@ -41,11 +51,36 @@ record RegistryMetrics(PersistentEntries entries, RegistryReader reader) impleme
                 .forEach((format, times) -> renderTimes.add(times, format.name().toLowerCase(Locale.ROOT)));
         Metric byApplication = page.gauge(
                 "eureka_server_instances",
-                "Instances that clients see by application; no samples above " + MOST_APPLICATIONS + " applications",
+                "Instances of the namespace public by application; no samples above " + MOST_APPLICATIONS
+                        + " applications",
                 "application",
                 "status");
         if (applications.size() <= MOST_APPLICATIONS) {
             applications.forEach((name, counts) -> addStatuses(byApplication, name, counts));
+        }
+    }
+
+    private static void addNamespaces(MetricPage page, Map<Namespace, StatusCounts> namespaces) {
+        page.gauge("registry_namespaces", "Namespaces with instances, and public")
+                .add(namespaces.size());
+        Metric instances = page.gauge(
+                "registry_namespace_instances",
+                "Instances of the " + MOST_NAMESPACES + " largest namespaces, and of all others as *",
+                "namespace");
+        List<Map.Entry<Namespace, StatusCounts>> bySize = namespaces.entrySet().stream()
+                .sorted(Comparator.comparingInt(each -> -each.getValue().total()))
+                .toList();
+        bySize.stream()
+                .limit(MOST_NAMESPACES)
+                .forEach(each ->
+                        instances.add(each.getValue().total(), each.getKey().name()));
+        if (bySize.size() > MOST_NAMESPACES) {
+            instances.add(
+                    bySize.stream()
+                            .skip(MOST_NAMESPACES)
+                            .mapToInt(each -> each.getValue().total())
+                            .sum(),
+                    "*");
         }
     }
 

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -16,7 +16,7 @@ import org.glassfish.grizzly.http.server.Request;
 public record ApplicationHistoryResource(HistoryResource instances) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response events(@PathParam("app") String app, @Context Request request) {
-        return instances.response(instances.history().comingsAndGoings(InstanceKey.appName(app)), request);
+    public Response events(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
+        return instances.response(instances.history().comingsAndGoings(namespace.stored(app)), request);
     }
 }

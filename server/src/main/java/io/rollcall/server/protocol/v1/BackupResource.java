@@ -1,12 +1,15 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.DocumentResponse;
@@ -20,6 +23,7 @@ import io.rollcall.server.protocol.v1.backup.EntryRestorer;
 import io.rollcall.server.protocol.v1.backup.RestoreReport;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.RestoreDocument;
+import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -32,6 +36,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +47,8 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
     /** Returns the entries at one moment. Blocks its worker while they are compressed. */
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response save(@QueryParam("consistent") @Nullable String consistent) {
+    public Response save(@QueryParam("consistent") @Nullable String consistent, @Context Request request) {
+        requireNoPrefix(request);
 
         PersistentStore store = entries.store();
         if (store == null) {
@@ -54,6 +60,20 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
             }
         }
         StoreCopy copy = store.copy();
+        Caller caller = HttpCallers.client(request.getRequest());
+        Optional<Outcome.Refused> refusal = copy.entries().stream()
+                .map(entry -> Namespace.of(entry.key()))
+                .distinct()
+                .flatMap(namespace -> registry.permissions().refusalToRead(caller, namespace).stream())
+                .findFirst();
+        if (refusal.isPresent()) {
+            return new Problem(
+                            403,
+                            "Not allowed",
+                            "a backup contains all namespaces, and "
+                                    + refusal.get().why())
+                    .response();
+        }
         Instant savedAt = wall.instant();
         return DocumentResponse.of(out -> BackupWriter.write(copy, savedAt, out))
                 .header("Content-Type", "application/gzip")
@@ -65,6 +85,7 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
     @POST
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES, body = BodyLimit.BATCH)
     public CompletionStage<Response> restore(@Context Request request, byte[] body) {
+        requireNoPrefix(request);
         RequestBodies.requireJson(request);
         List<BackupEntry> saved = BackupEntry.readAll(RequestBodies.document(request, body));
         AuditedChange audited = Admission.audited(request.getRequest());
@@ -77,6 +98,12 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
                     }
                     return response(report);
                 });
+    }
+
+    private static void requireNoPrefix(Request request) {
+        if (!ContextPath.namespace(request.getRequest()).isPublic()) {
+            throw ProblemException.badRequest("a backup contains all namespaces; repeat the request without one");
+        }
     }
 
     private static Response response(RestoreReport report) {

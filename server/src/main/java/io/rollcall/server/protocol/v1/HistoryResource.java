@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1;
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -32,8 +33,12 @@ import org.glassfish.grizzly.http.server.Request;
 public record HistoryResource(InstanceHistory history, String node) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response events(@PathParam("app") String app, @PathParam("id") String id, @Context Request request) {
-        InstanceKey key = new InstanceKey(app, id);
+    public Response events(
+            @Context Namespace namespace,
+            @PathParam("app") String app,
+            @PathParam("id") String id,
+            @Context Request request) {
+        InstanceKey key = namespace.key(app, id);
         return response(
                 history.of(key).stream().map(event -> new EventOf(key, event)).toList(), request);
     }

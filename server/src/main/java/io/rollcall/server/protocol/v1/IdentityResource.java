@@ -4,6 +4,7 @@ import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.IdentityDocument;
@@ -20,13 +21,14 @@ import org.glassfish.grizzly.http.server.Request;
 public record IdentityResource() {
 
     @GET
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
     public Response identity(@Context Request request) {
         Identity sender = Admission.identity(request.getRequest());
         Role role = sender == null ? Role.ADMIN : sender.role();
         return Documents.response(new IdentityDocument(
                 sender == null ? null : sender.name(),
                 role.name().toLowerCase(Locale.ROOT),
-                sender == null ? List.of() : sender.patterns()));
+                sender == null ? List.of() : sender.patterns(),
+                sender == null ? List.of() : sender.namespaces()));
     }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -30,7 +31,7 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
         if (held == null || (wanted.isPresent() && wanted.get() != mode)) {
             String what = wanted.map(one -> one == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ")
                     .orElse("instance ");
-            return new Problem(404, "No such instance", "there is no " + what + key).response();
+            return new Problem(404, "No such instance", "there is no " + what + Namespace.shown(key)).response();
         }
         if (entry == null) {
             return show(held, null);

@@ -52,6 +52,7 @@ public final class NativeApi {
                 new RaftResource(entries),
                 new BackupResource(registry, entries, wall),
                 new ClusterResource(cluster, access, registry, config.get(Keys.LIMIT_INSTANCES)),
+                new NamespacesResource(reader),
                 new IdentityResource(),
                 new VersionResource(config.get(Keys.NAME)),
                 new OpenApiResource(),

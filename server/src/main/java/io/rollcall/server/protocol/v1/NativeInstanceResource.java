@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -65,12 +66,13 @@ public final class NativeInstanceResource {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public CompletionStage<Response> get(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @QueryParam("consistent") @Nullable String consistent,
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         Optional<Mode> mode = Optional.ofNullable(Parameters.mode(ephemeral));
         if (!Parameters.flag("consistent", consistent).orElse(false)) {
             return CompletableFuture.completedFuture(document.response(key, mode, ifNoneMatch));
@@ -90,6 +92,7 @@ public final class NativeInstanceResource {
     @PUT
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> put(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
@@ -97,27 +100,30 @@ public final class NativeInstanceResource {
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch,
             @Context Request request,
             byte[] body) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey named = new InstanceKey(app, id);
         Precondition precondition = EntityTags.precondition(ifMatch, ifNoneMatch);
         RequestBodies.requireJson(request);
         RegisteredInstance incoming =
-                EurekaJson.readRegistration(RequestBodies.document(request, body), key, wall.millis());
-        if (!incoming.key().equals(key)) {
-            throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + key);
+                EurekaJson.readRegistration(RequestBodies.document(request, body), named, wall.millis());
+        if (!incoming.key().equals(named)) {
+            throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + named);
         }
-        Admission.audit(request.getRequest(), key::toString);
-        return answer(new Change.Register(incoming, Parameters.mode(ephemeral), precondition), request);
+        Admission.audit(request.getRequest(), named::toString);
+        RegisteredInstance stored =
+                new RegisteredInstance(namespace.stored(incoming.instance()), incoming.registration());
+        return answer(new Change.Register(stored, Parameters.mode(ephemeral), precondition), request);
     }
 
     @DELETE
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> delete(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @HeaderParam("If-Match") @Nullable String ifMatch,
             @Context Request request) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         return answer(
                 new Change.Cancel(key, Parameters.mode(ephemeral), EntityTags.precondition(ifMatch, null)), request);
     }
@@ -126,13 +132,14 @@ public final class NativeInstanceResource {
     @Path("override")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> setOverride(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("status") @Nullable String status,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @HeaderParam("If-Match") @Nullable String ifMatch,
             @Context Request request) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         InstanceStatus value = Parameters.status("status", status);
         Precondition precondition = EntityTags.precondition(ifMatch, null);
         return answer(
@@ -143,12 +150,13 @@ public final class NativeInstanceResource {
     @Path("override")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> clearOverride(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @HeaderParam("If-Match") @Nullable String ifMatch,
             @Context Request request) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         Precondition precondition = EntityTags.precondition(ifMatch, null);
         Mode mode = Parameters.mode(ephemeral);
         return answer(new Change.ClearStatus(key, InstanceStatus.UNKNOWN, NO_TIMESTAMP, mode, precondition), request);
@@ -159,12 +167,13 @@ public final class NativeInstanceResource {
     @Path("drain")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> drain(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam("wait") @Nullable String wait,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @Context Request request) {
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         Duration atMost = Parameters.wait(wait, DEFAULT_DRAIN, LONGEST_DRAIN);
         Change change = new Change.SetStatus(
                 key, InstanceStatus.OUT_OF_SERVICE, NO_TIMESTAMP, Parameters.mode(ephemeral), Precondition.NONE);
@@ -180,6 +189,7 @@ public final class NativeInstanceResource {
     @Path("mode")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> mode(
+            @Context Namespace namespace,
             @PathParam("app") String app,
             @PathParam("id") String id,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
@@ -188,9 +198,9 @@ public final class NativeInstanceResource {
         if (mode == null) {
             throw ProblemException.badRequest("say which mode it is to have: ephemeral=true or ephemeral=false");
         }
-        InstanceKey key = new InstanceKey(app, id);
+        InstanceKey key = namespace.key(app, id);
         if (mode == Mode.PERSISTENT) {
-            Admission.audit(request.getRequest(), key::toString);
+            Admission.audit(request.getRequest(), Namespace.shown(key)::toString);
         }
         return answer(new Change.SetMode(key, mode), request);
     }

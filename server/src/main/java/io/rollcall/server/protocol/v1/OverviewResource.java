@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -14,6 +15,7 @@ import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
@@ -22,16 +24,16 @@ import java.util.List;
 public record OverviewResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response applications() {
-        return JsonResponse.of(reader.summary());
+    public Response applications(@Context Namespace namespace) {
+        return JsonResponse.of(reader.summary(namespace));
     }
 
     @GET
     @Path("{app}")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response application(@PathParam("app") String app) {
+    public Response application(@Context Namespace namespace, @PathParam("app") String app) {
         String name = InstanceKey.appName(app);
-        List<LiveInstance> instances = reader.instances(name);
+        List<LiveInstance> instances = reader.instances(namespace.stored(name));
         if (instances == null) {
             throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.Namespace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** One renewal of a request. Unknown fields are refused, so that a client notices a misspelled one. */
 record Renewal(InstanceKey key, OptionalLong dirty) {
     static final int MOST = 10_000;
+
+    /** The stored form of the key. */
+    InstanceKey key(Namespace namespace) {
+        return namespace.key(key.app(), key.id());
+    }
 
     static List<Renewal> readAll(byte[] body) {
         try (JsonParser json = Json.parser(body)) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.BodyLimit;
@@ -18,6 +19,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.glassfish.grizzly.http.server.Request;
 
@@ -26,21 +28,23 @@ import org.glassfish.grizzly.http.server.Request;
 public record RenewalsResource(Registry registry) {
     @POST
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.RENEWALS, body = BodyLimit.BATCH)
-    public Response renew(@Context Request request, byte[] body) {
+    public Response renew(@Context Namespace namespace, @Context Request request, byte[] body) {
         RequestBodies.requireJson(request);
         List<Renewal> renewals = Renewal.readAll(RequestBodies.document(request, body));
         Caller caller = HttpCallers.client(request.getRequest());
         Set<InstanceKey> refused =
-                registry.permissions().refused(caller, renewals.stream().map(Renewal::key));
+                registry.permissions().refused(caller, renewals.stream().map(renewal -> renewal.key(namespace)));
         return JsonResponse.of(json -> JsonResponse.writeObjects(json, "results", renewals, renewal -> {
-            int status = refused.contains(renewal.key()) ? 403 : renew(renewal, caller);
+            int status = refused.contains(renewal.key(namespace))
+                    ? 403
+                    : renew(renewal.key(namespace), renewal.dirty(), caller);
             json.writeNumberField("status", status);
             Admission.audit(request.getRequest(), () -> renewal.key() + " " + status);
         }));
     }
 
-    private int renew(Renewal renewal, Caller caller) {
-        Outcome outcome = registry.renew(renewal.key(), renewal.dirty(), null, caller);
+    private int renew(InstanceKey key, OptionalLong dirty, Caller caller) {
+        Outcome outcome = registry.renew(key, dirty, null, caller);
         if (outcome instanceof Outcome.Refused refused) {
             return Refusals.problem(refused).status();
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Release;
 import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
@@ -16,7 +17,7 @@ public record VersionResource(String node) {
     record VersionDocument(String version, String java, String node) {}
 
     @GET
-    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
     public Response version() {
         return Documents.response(
                 new VersionDocument(Release.VERSION, Runtime.version().toString(), node));

@@ -1,11 +1,13 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -75,7 +77,9 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
     }
 
     private static WatchRequest asked(Request request, InetAddress address) {
-        WatchFilter filter = new WatchFilter(names(request, "apps"), names(request, "vips"), names(request, "prefix"));
+        Namespace namespace = ContextPath.namespace(request.getRequest());
+        WatchFilter filter =
+                new WatchFilter(namespace, names(request, "apps"), names(request, "vips"), names(request, "prefix"));
         String accept = request.getHeader("Accept");
         AcceptedTypes accepted = AcceptedTypes.read(accept == null ? "" : accept);
         boolean document = accepted.json() > accepted.eventStream();
@@ -84,7 +88,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 since(request),
                 document ? Parameters.wait(request.getParameter("wait"), DEFAULT_WAIT, LONGEST_WAIT) : null,
                 address,
-                Admission.whileCurrent(request.getRequest()));
+                Admission.whileCurrent(request.getRequest(), namespace));
     }
 
     private static SortedSet<String> names(Request request, String parameter) {

@@ -3,8 +3,11 @@ package io.rollcall.server.registry.format;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
+import java.util.Arrays;
 import java.util.function.ToLongFunction;
 
 /**
@@ -13,6 +16,8 @@ import java.util.function.ToLongFunction;
  * @param times time of a lease's last renewal in milliseconds since the epoch
  */
 public record InstanceJson(ToLongFunction<Lease> times) {
+    private static final byte[] APP = EurekaJson.utf8("\"app\":\"");
+
     /** Appends the complete object. The fields that a renewal changes come first, so that the rest stays the same. */
     public void write(JsonBytes json, LiveInstance shown) {
         Lease lease = shown.lease();
@@ -34,7 +39,7 @@ public record InstanceJson(ToLongFunction<Lease> times) {
 
     /** Appends the fields after the lease, which only a change of the instance alters. */
     public void writeUnchanging(JsonBytes json, LiveInstance shown) {
-        json.add(shown.encoded().members())
+        statement(json, shown)
                 .add(",\"status\":\"")
                 .add(shown.status().name())
                 .add("\",\"overriddenStatus\":\"")
@@ -44,6 +49,21 @@ public record InstanceJson(ToLongFunction<Lease> times) {
                 .add("\",\"actionType\":\"")
                 .add(shown.action().name())
                 .add("\"}");
+    }
+
+    /** Appends the registered data without the namespace in front of the application's name. */
+    private static JsonBytes statement(JsonBytes json, LiveInstance shown) {
+        byte[] members = shown.encoded().members();
+        int prefix = shown.key().app().indexOf('/') + 1;
+        if (prefix == 0) {
+            return json.add(members);
+        }
+        // Only strings precede the name, and their quotes are escaped. The prefix is ASCII.
+        int name = APP.length;
+        while (!Arrays.equals(members, name - APP.length, name, APP, 0, APP.length)) {
+            name++;
+        }
+        return json.add(members, 0, name).add(members, name + prefix, members.length);
     }
 
     public void writeAll(JsonBytes json, Iterable<LiveInstance> instances) {
@@ -57,7 +77,7 @@ public record InstanceJson(ToLongFunction<Lease> times) {
     public RegisteredInstance decode(LiveInstance shown) {
         Lease lease = shown.lease();
         return new RegisteredInstance(
-                shown.encoded().instance().withStatus(shown.status()),
+                Namespace.shown(shown.encoded().instance()).withStatus(shown.status()),
                 new Registration(
                         shown.overriddenStatus(),
                         lease.registeredAtMillis(),

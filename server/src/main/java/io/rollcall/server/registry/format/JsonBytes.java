@@ -15,9 +15,13 @@ public final class JsonBytes {
     }
 
     public JsonBytes add(byte[] more) {
-        reserve(more.length);
-        System.arraycopy(more, 0, bytes, length, more.length);
-        length += more.length;
+        return add(more, 0, more.length);
+    }
+
+    public JsonBytes add(byte[] more, int from, int to) {
+        reserve(to - from);
+        System.arraycopy(more, from, bytes, length, to - from);
+        length += to - from;
         return this;
     }
 

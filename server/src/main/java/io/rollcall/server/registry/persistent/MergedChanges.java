@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.PersistentEntry;
@@ -232,8 +233,8 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
     private static EncodedInstance shownData(PersistentEntry entry) {
         EncodedInstance encoded = entry.encoded();
         return lacksVip(encoded)
-                ? EncodedInstance.of(
-                        entry.instance().withVips(new Vips(entry.key().app(), encoded.secureVips())))
+                ? EncodedInstance.of(entry.instance()
+                        .withVips(new Vips(Namespace.shown(entry.key().app()), encoded.secureVips())))
                 : encoded;
     }
 

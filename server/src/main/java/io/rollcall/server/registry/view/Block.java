@@ -2,8 +2,8 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;

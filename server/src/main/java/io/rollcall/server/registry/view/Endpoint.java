@@ -4,8 +4,8 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.namespace.Namespace;
 import java.util.Map;
 
 /**

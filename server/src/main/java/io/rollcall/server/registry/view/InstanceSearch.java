@@ -5,6 +5,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,10 +64,12 @@ public record InstanceSearch(List<SearchWord> words, Set<InstanceStatus> statuse
     }
 
     /** Searches one application, or all if {@code only} is null. */
-    public Found in(RegistryReader reader, @Nullable String only) {
-        ApplicationIndex all = reader.applications();
-        List<ApplicationView> applications =
-                only == null ? all.all() : Stream.ofNullable(all.get(only)).toList();
+    public Found in(RegistryReader reader, Namespace namespace, @Nullable String only) {
+        ApplicationIndex all = reader.index(namespace);
+        List<ApplicationView> applications = only == null
+                ? all.all()
+                : Stream.ofNullable(only.isBlank() ? null : all.get(namespace.stored(only)))
+                        .toList();
         int registered = 0;
         Map<InstanceStatus, Integer> counts = new EnumMap<>(InstanceStatus.class);
         List<Match> matches = new ArrayList<>();
@@ -80,7 +83,7 @@ public record InstanceSearch(List<SearchWord> words, Set<InstanceStatus> statuse
                 }
             }
             if (!found.isEmpty()) {
-                matches.add(new Match(application.name(), application.counts(), found));
+                matches.add(new Match(Namespace.shown(application.name()), application.counts(), found));
             }
         }
         matches.sort(Comparator.comparing(Match::name, NaturalOrder.OF_NAMES));
@@ -88,8 +91,9 @@ public record InstanceSearch(List<SearchWord> words, Set<InstanceStatus> statuse
     }
 
     private List<LiveInstance> withWords(ApplicationView application) {
-        List<SearchWord> others =
-                words.stream().filter(word -> !word.isIn(application.name())).toList();
+        List<SearchWord> others = words.stream()
+                .filter(word -> !word.isIn(Namespace.shown(application.name())))
+                .toList();
         return application.instances().stream()
                 .filter(shown -> others.isEmpty() || hasAll(shown, others))
                 .toList();

@@ -1,17 +1,26 @@
 package io.rollcall.server.registry.view;
 
+import io.rollcall.client.wire.Namespace;
+
 /** The part of the registry that a client requests. */
 public sealed interface Query {
-    record All() implements Query {}
+    Namespace namespace();
 
-    record Delta() implements Query {}
+    record All(Namespace namespace) implements Query {}
 
-    /** One application, by its upper-case name. */
-    record OneApplication(String name) implements Query {}
+    record Delta(Namespace namespace) implements Query {}
+
+    /** One application, by its stored name. */
+    record OneApplication(String name) implements Query {
+        @Override
+        public Namespace namespace() {
+            return Namespace.ofStored(name);
+        }
+    }
 
     /** The instances with a virtual address. */
-    record VirtualAddress(String vip, boolean secure) implements Query {}
+    record VirtualAddress(Namespace namespace, String vip, boolean secure) implements Query {}
 
-    Query ALL = new All();
-    Query DELTA = new Delta();
+    Query ALL = new All(Namespace.PUBLIC);
+    Query DELTA = new Delta(Namespace.PUBLIC);
 }

@@ -3,12 +3,12 @@ package io.rollcall.server.registry.view;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
@@ -98,7 +98,10 @@ public final class RegistryReader {
         int name = query instanceof Query.VirtualAddress address
                 ? 2 * address.vip().length()
                 : 0;
-        return 300 + name + (answer instanceof Answer.Whole whole ? whole.length() : 0);
+        return 300
+                + name
+                + (query.namespace().isPublic() ? 0 : 2 * Namespace.MAX_LENGTH)
+                + (answer instanceof Answer.Whole whole ? whole.length() : 0);
     }
 
     /** Returns the answer to a query, or null if the application does not exist. */
@@ -109,7 +112,7 @@ public final class RegistryReader {
         }
         // One thread renders, and the others wait for its result.
         Rendered made = answers.asMap().compute(new Key(query, rendering), (unused, other) -> {
-            RegistryView view = publisher.current();
+            RegistryView view = publisher.current(query.namespace());
             Object now = source(query, view);
             if (now == null || (other != null && other.isOf(now))) {
                 return now == null ? null : other;
@@ -119,7 +122,7 @@ public final class RegistryReader {
         if (made != null && made.answer != null) {
             return made.answer;
         }
-        RegistryView view = publisher.current();
+        RegistryView view = publisher.current(query.namespace());
         return source(query, view) == null
                 ? null
                 : renderer.plan(query, rendering, view).content().streamed();
@@ -142,7 +145,7 @@ public final class RegistryReader {
 
     /** The same, but never renders: returns null if the cache has no current answer. */
     public @Nullable Answer ready(Query query, Rendering rendering) {
-        Object source = source(query, publisher.current());
+        Object source = source(query, publisher.current(query.namespace()));
         Rendered kept = answers.getIfPresent(new Key(query, rendering));
         return kept != null && source != null && kept.isOf(source) ? kept.answer : null;
     }
@@ -191,8 +194,8 @@ public final class RegistryReader {
         return renderTimes.values().stream().mapToLong(TimeHistogram::count).sum();
     }
 
-    public @Nullable LiveInstance firstWithId(String id) {
-        return publisher.current().firstWithId(id);
+    public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {
+        return publisher.current(namespace).firstWithId(id);
     }
 
     /** The instances of an application, given by its stored name, sorted by id, or null if it does not exist. */
@@ -288,23 +291,31 @@ public final class RegistryReader {
     }
 
     /** All status overrides as a JSON object from instance id to status. */
-    public byte[] overrides() {
-        return RegistrySummary.overrides(publisher.current());
+    public byte[] overrides(Namespace namespace) {
+        return RegistrySummary.overrides(publisher.current(namespace));
     }
 
-    /** The number of instances of each application, by status. */
+    /** The number of instances of each application in {@code public}, by status. */
     public SortedMap<String, StatusCounts> counts() {
         SortedMap<String, StatusCounts> counts = new TreeMap<>();
         applications().all().forEach(application -> counts.put(application.name(), application.counts()));
         return counts;
     }
 
-    /** The version of the current view. */
-    public long version() {
-        return publisher.current().version();
+    /** The number of instances in a namespace. */
+    public int size(Namespace namespace) {
+        return index(namespace).counts().total();
     }
 
-    public byte[] summary() {
-        return RegistrySummary.counts(publisher.current());
+    public int applicationCount(Namespace namespace) {
+        return index(namespace).size();
+    }
+
+    ApplicationIndex index(Namespace namespace) {
+        return publisher.current(namespace).applications();
+    }
+
+    public byte[] summary(Namespace namespace) {
+        return RegistrySummary.counts(publisher.current(namespace));
     }
 }

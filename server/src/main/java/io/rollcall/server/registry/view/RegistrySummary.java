@@ -2,6 +2,7 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Json;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.List;
 
@@ -32,7 +33,7 @@ final class RegistrySummary {
             json.writeArrayFieldStart("applications");
             for (ApplicationView application : view.applications().all()) {
                 json.writeStartObject();
-                json.writeStringField("name", application.name());
+                json.writeStringField("name", Namespace.shown(application.name()));
                 json.writeObjectFieldStart("statuses");
                 for (InstanceStatus status : InstanceStatus.values()) {
                     int count = application.counts().of(status);

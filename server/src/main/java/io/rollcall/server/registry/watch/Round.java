@@ -1,13 +1,17 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.registry.view.RegistryView;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
  * The visible instances at one moment, and the keys of those that changed since the previous round.
  *
+ * @param views of the namespaces that had watchers
  * @param position the position of the view in the streams of ephemeral entries
  * @param raft log position of the last change to persistent entries in the view
  * @param minute minutes since the epoch
@@ -15,9 +19,14 @@ import java.util.Set;
  */
 record Round(
         long number,
-        Set<InstanceKey> keys,
-        RegistryView view,
+        Map<Namespace, Set<InstanceKey>> keys,
+        Map<Namespace, RegistryView> views,
         ReaderPosition position,
         long raft,
         long minute,
-        long changedAt) {}
+        long changedAt) {
+
+    RegistryView view(Namespace namespace) {
+        return Objects.requireNonNull(views.get(namespace));
+    }
+}

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.RegistryView;
 import java.util.ArrayList;
@@ -14,14 +15,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the instances that a watcher wants. An instance must match all three conditions; an empty set matches every
+ * Selects the instances of one namespace that a watcher wants. An instance must match all three conditions; an empty set matches every
  * instance.
  *
  * @param vips virtual addresses, plain or secure
  * @param prefixes of application names
  */
-public record WatchFilter(SortedSet<String> apps, SortedSet<String> vips, SortedSet<String> prefixes) {
-    public static final WatchFilter ALL = new WatchFilter(new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+public record WatchFilter(
+        Namespace namespace, SortedSet<String> apps, SortedSet<String> vips, SortedSet<String> prefixes) {
+    public static final WatchFilter ALL =
+            new WatchFilter(Namespace.PUBLIC, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
 
     /** Most names in each set. */
     public static final int MOST = 200;
@@ -38,7 +41,9 @@ public record WatchFilter(SortedSet<String> apps, SortedSet<String> vips, Sorted
         return Collections.unmodifiableSortedSet(upper);
     }
 
-    boolean wantsApplication(String app) {
+    /** @param stored the stored name of an application in this namespace */
+    boolean wantsApplication(String stored) {
+        String app = Namespace.shown(stored);
         return (apps.isEmpty() || apps.contains(app))
                 && (prefixes.isEmpty() || prefixes.stream().anyMatch(app::startsWith));
     }
@@ -61,7 +66,7 @@ public record WatchFilter(SortedSet<String> apps, SortedSet<String> vips, Sorted
     List<Change> changes(Collection<InstanceKey> keys, @Nullable RegistryView before, RegistryView now) {
         List<Change> changes = new ArrayList<>();
         for (InstanceKey key : keys) {
-            if (!wantsApplication(key.app())) {
+            if (!namespace.contains(key) || !wantsApplication(key.app())) {
                 continue;
             }
             LiveInstance was = before == null ? null : wanted(before.get(key));
@@ -87,6 +92,6 @@ public record WatchFilter(SortedSet<String> apps, SortedSet<String> vips, Sorted
 
     /** The same on every node, and unambiguous, because no name has a comma or begins with a space. */
     String text() {
-        return apps + "," + vips + "," + prefixes;
+        return apps + "," + vips + "," + prefixes + (namespace.isPublic() ? "" : "," + namespace);
     }
 }

@@ -199,7 +199,7 @@ public final class WatchHub {
         }
         watchers.runOrDisconnect(joining, () -> {
             Round before = lastRound;
-            Round now = source.capture(catchUp, minute);
+            Round now = source.capture(watchers.namespaces(), catchUp, minute);
             lastRound = now;
             if (before != null && !now.keys().isEmpty()) {
                 sendChanges(before, now);

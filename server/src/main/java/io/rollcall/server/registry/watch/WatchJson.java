@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.format.JsonBytes;
 import java.util.List;
@@ -13,7 +14,7 @@ record WatchJson(Function<LiveInstance, byte[]> instance) {
         LiveInstance now = change.now();
         if (now == null) {
             to.add("{\"action\":\"DELETED\",\"app\":")
-                    .add(EurekaJson.quoted(change.key().app()));
+                    .add(EurekaJson.quoted(Namespace.shown(change.key().app())));
             to.add(",\"id\":").add(EurekaJson.quoted(change.key().id()));
         } else {
             to.add(change.isNew() ? "{\"action\":\"ADDED\"" : "{\"action\":\"MODIFIED\"");

@@ -1,17 +1,21 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The view that watchers follow, with its position in every write stream. Collects the keys of changed instances until
@@ -23,7 +27,7 @@ public final class WatchSource {
     private final PersistentEntries entries;
     private final BooleanSupplier mayBeRead;
     /** Guarded by the lock under which the view changes; {@link PersistentEntries#atOneMoment} holds it too. */
-    private Set<InstanceKey> changedKeys = new LinkedHashSet<>();
+    private Map<Namespace, Set<InstanceKey>> changedKeys = new HashMap<>();
 
     /** When the first of these keys was added. Guarded by the same lock. */
     private long changedAt;
@@ -46,7 +50,9 @@ public final class WatchSource {
         publisher.changes().subscribe(key -> {
             if (wanted.getAsBoolean()) {
                 changedAt = changedKeys.isEmpty() ? nanos.getAsLong() : changedAt;
-                changedKeys.add(key);
+                changedKeys
+                        .computeIfAbsent(Namespace.of(key), first -> new LinkedHashSet<>())
+                        .add(key);
                 whenChanged.run();
             }
         });
@@ -74,7 +80,7 @@ public final class WatchSource {
      * Takes the collected keys, the view, and its position at one moment, at which {@code catchUp} also searches for
      * missed changes. Confined to the hub's loop.
      */
-    Round capture(CatchUp catchUp, long minute) {
+    Round capture(Set<Namespace> watched, CatchUp catchUp, long minute) {
         Round[] captured = new Round[1];
         long number = ++rounds;
         replica.readLocked(snapshot -> {
@@ -82,8 +88,10 @@ public final class WatchSource {
             ReaderPosition position = snapshot.position();
             // Last, so that a failure above does not lose the changed keys.
             entries.atOneMoment(seq -> {
-                captured[0] = new Round(number, changedKeys, publisher.current(), position, seq, minute, changedAt);
-                changedKeys = new LinkedHashSet<>();
+                Map<Namespace, RegistryView> views =
+                        watched.stream().collect(Collectors.toMap(name -> name, publisher::current));
+                captured[0] = new Round(number, changedKeys, views, position, seq, minute, changedAt);
+                changedKeys = new HashMap<>();
             });
         });
         return captured[0];

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -44,13 +45,19 @@ final class WatcherGroup {
 
     /** What changed between two rounds; empty if nothing did for this filter. */
     Optional<Frames<?>> changes(Round before, Round now, WatchJson json) {
-        List<WatchFilter.Change> changes = filter.changes(now.keys(), before.view(), now.view());
+        Namespace namespace = filter.namespace();
+        Set<InstanceKey> keys = now.keys().get(namespace);
+        // Without an earlier view, all watchers of the namespace are still joining.
+        if (keys == null || !before.views().containsKey(namespace)) {
+            return Optional.empty();
+        }
+        List<WatchFilter.Change> changes = filter.changes(keys, before.view(namespace), now.view(namespace));
         return changes.isEmpty() ? Optional.empty() : Optional.of(frames(changes, token(before), now, json));
     }
 
     /** The current state of {@code keys}, for a watcher that resumes with a token. */
     Frames<WatchFilter.Change> missed(Set<InstanceKey> keys, WatchToken since, Round now, WatchJson json) {
-        return frames(filter.changes(keys, null, now.view()), since, now, json);
+        return frames(filter.changes(keys, null, now.view(filter.namespace())), since, now, json);
     }
 
     private Frames<WatchFilter.Change> frames(
@@ -66,7 +73,7 @@ final class WatcherGroup {
         Snapshot shared = snapshot;
         if (shared == null) {
             Frames<List<LiveInstance>> frames = new Frames<>(
-                    now.view().parts(filter::wantsApplication),
+                    now.view(filter.namespace()).parts(filter::wantsApplication),
                     (instances, to) -> json.add(filter, instances, to),
                     format.snapshot(token(now).text()));
             shared = new Snapshot(now, nanos, frames);

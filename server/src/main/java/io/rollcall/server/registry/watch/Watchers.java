@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,6 +81,10 @@ final class Watchers {
     /** The number of long polls. Thread-safe. */
     int polls() {
         return polls.get();
+    }
+
+    Set<Namespace> namespaces() {
+        return groups.values().stream().map(group -> group.filter.namespace()).collect(Collectors.toSet());
     }
 
     List<WatcherGroup> groups() {

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
 import java.nio.charset.Charset;
@@ -119,18 +120,18 @@ class CredentialsTest {
         check(basic("orders:generated"));
         check(basic("shop:shop-secret"));
         AccessFile.Entry shop = entry("shop", PASSWORD);
-        assertThat(credentials.isCurrent(shop)).isTrue();
+        assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isTrue();
 
         credentials.replace(FILE.without(entry -> entry.identity().name().equals("orders")));
         assertThat(isFound(basic("orders:generated"))).isFalse();
         assertThat(check(basic("orders:generated"))).isEqualTo("UNKNOWN");
         assertThat(isFound(basic("shop:shop-secret"))).isTrue();
-        assertThat(credentials.isCurrent(shop)).isTrue();
+        assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isTrue();
 
         credentials.replace(FILE.without(entry -> entry.secret().equals(PASSWORD)));
         assertThat(isFound(basic("shop:shop-secret"))).isFalse();
         assertThat(check(basic("shop:shop-secret"))).isEqualTo("UNKNOWN");
-        assertThat(credentials.isCurrent(shop)).isFalse();
+        assertThat(credentials.mayStillRead(shop, Namespace.PUBLIC)).isFalse();
     }
 
     @Test

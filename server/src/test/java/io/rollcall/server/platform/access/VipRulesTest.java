@@ -3,7 +3,7 @@ package io.rollcall.server.platform.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Instant;
 import java.util.List;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;

@@ -116,7 +116,12 @@ abstract class FastPathContract {
             node.fence();
             node.state.mayBeRead(false);
         }
-        assertThat(bothWays(0, 1, plain)).startsWith("HTTP/1.1 503 ").contains("Retry-After: ");
+        assertThat(refusedBothWays(plain)).startsWith("HTTP/1.1 503 ").contains("Retry-After: ");
+    }
+
+    /** Sends a plain request that the registry refuses. By default, the fast lane leaves the answer to the resource. */
+    String refusedBothWays(String request) throws IOException {
+        return bothWays(0, 1, request);
     }
 
     /** Sends random requests to both nodes. The fast lane must answer some of them, and some must be left. */

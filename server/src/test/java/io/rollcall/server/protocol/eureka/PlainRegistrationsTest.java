@@ -76,6 +76,30 @@ class PlainRegistrationsTest extends FastPathContract {
         return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
+    @Override
+    String refusedBothWays(String request) throws IOException {
+        return bothWays(1, 1, request);
+    }
+
+    @Test
+    void the_fast_lane_answers_a_refusal_of_the_registry_like_the_resource() throws IOException {
+        for (String request : List.of(
+                post(
+                        ALL,
+                        body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "false"))),
+                        JSON),
+                post(
+                        ALL,
+                        PERSISTENT.replace(
+                                "\"rollcall.ephemeral\"", "\"rollcall.check\":\"nonsense\",\"rollcall.ephemeral\""),
+                        JSON),
+                post("/eureka/apps/DB", body(LocalNode.instance("DB", "db-1")), JSON),
+                post(ALL, NEW.replace("o-new", "o/new"), JSON),
+                post(ALL + "?ephemeral=false", SAME, JSON))) {
+            assertThat(refusedBothWays(request)).startsWith("HTTP/1.1 400 ");
+        }
+    }
+
     static List<String> plainRequests() {
         return List.of(
                 PLAIN,
@@ -110,6 +134,8 @@ class PlainRegistrationsTest extends FastPathContract {
                 post("/eureka/apps/orders", NEW, JSON),
                 post("/eureka/v2/apps/ORDERS", NEW, JSON),
                 post("/v2/apps/ORDERS", NEW, JSON),
+                post("/ns/dev" + ALL, NEW, JSON),
+                post("/ns/dev" + ALL + "?ephemeral=false", SAME, JSON),
                 post(ALL, NEW, "content-type: application/json", "Accept: application/json", "Accept-Encoding: gzip"),
                 post(ALL, NEW, JSON, "Accept: text/plain, */*"),
                 post(ALL, NEW, JSON, "Accept-Language: ;;;", "Cookie: ;=,", "If-Match: x", "Content-Language: ;"),
@@ -181,21 +207,16 @@ class PlainRegistrationsTest extends FastPathContract {
                 NEW.substring(1),
                 NEW.substring(0, NEW.length() - 1),
                 NEW + "{}",
-                NEW.replace("o-new", "o/new"),
                 NEW.replace("o-new", "o\\u0001new"),
                 NEW.replace("o-new", "o\u00ffnew"),
                 NEW.replace("10.0.0.1", ""),
                 NEW.replace("MyOwn", "Elsewhere").replace("DefaultDataCenterInfo", "Other"),
                 NEW.replace("\"8080\"", "\"x\"").replace("8080", "\"x\""),
                 body(LocalNode.instance("BILLING", "b-1")),
-                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "false"))),
-                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "what"))),
-                PERSISTENT.replace(
-                        "\"rollcall.ephemeral\"", "\"rollcall.check\":\"nonsense\",\"rollcall.ephemeral\""))) {
+                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "what"))))) {
             requests.add(post(ALL, body, JSON));
         }
-        requests.add(post("/eureka/apps/DB", body(LocalNode.instance("DB", "db-1")), JSON));
-        requests.add(post(ALL + "?ephemeral=false", SAME, JSON));
+
         requests.add(post(ALL, " ".repeat(20_000) + NEW, JSON));
         requests.add("POST " + ALL + " HTTP/1.1\r\nHost: h\r\n" + JSON + "\r\nTransfer-Encoding: chunked\r\n\r\n"
                 + Integer.toHexString(NEW.length()) + "\r\n" + NEW + "\r\n0\r\n\r\n");

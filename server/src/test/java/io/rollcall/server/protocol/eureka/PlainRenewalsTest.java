@@ -72,6 +72,24 @@ class PlainRenewalsTest extends FastPathContract {
         }
     }
 
+    @Override
+    String refusedBothWays(String request) throws IOException {
+        return super.bothWays(1, 1, request);
+    }
+
+    @Test
+    void the_fast_lane_answers_404_like_the_resource() throws IOException {
+        for (String target : List.of(
+                "/eureka/apps/ORDERS/unknown?status=UP&" + DIRTY,
+                "/eureka/apps/ORDERS/cancelled?status=UP&" + DIRTY,
+                "/eureka/apps/ORDERS/cleared?status=UP&" + DIRTY,
+                "/eureka/apps/ORDERS/O-1",
+                "/ns/dev" + ONE,
+                ONE + "?status=UP&" + NEWER)) {
+            assertThat(refusedBothWays(request("PUT", target))).startsWith("HTTP/1.1 404 ");
+        }
+    }
+
     static List<String> plainRequests() {
         return List.of(
                 PLAIN,
@@ -116,12 +134,6 @@ class PlainRenewalsTest extends FastPathContract {
             requests.add(request(method, ONE));
         }
         for (String target : List.of(
-                // answered with 404
-                "/eureka/apps/ORDERS/unknown?status=UP&" + DIRTY,
-                "/eureka/apps/ORDERS/cancelled?status=UP&" + DIRTY,
-                "/eureka/apps/ORDERS/cleared?status=UP&" + DIRTY,
-                "/eureka/apps/ORDERS/O-1",
-                ONE + "?status=UP&" + NEWER,
                 ONE + "?lastDirtyTimestamp=9223372036854775807",
                 // parameters that need the resource
                 ONE + "?lastDirtyTimestamp=abc",

@@ -4,9 +4,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.platform.namespace.Namespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
@@ -50,7 +51,10 @@ class ReadYourWriteTest {
 
     private void hammer(String id, Rendering rendering) {
         List<Query> queries = List.of(
-                Query.ALL, Query.DELTA, new Query.OneApplication("APP"), new Query.VirtualAddress("APP", false));
+                Query.ALL,
+                Query.DELTA,
+                new Query.OneApplication("APP"),
+                new Query.VirtualAddress(Namespace.PUBLIC, "APP", false));
         for (int round = 0; round < ROUNDS; round++) {
             String mark = id + " round " + round + ".";
             Instance instance = Instance.of("APP", id, "host", "10.0.0.1", new Port(1, true))

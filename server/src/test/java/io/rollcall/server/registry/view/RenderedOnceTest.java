@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Deflated;
@@ -50,8 +51,8 @@ class RenderedOnceTest {
                 Query.ALL,
                 Query.DELTA,
                 new Query.OneApplication("APP0"),
-                new Query.VirtualAddress("APP1", false),
-                new Query.VirtualAddress("nobody", true));
+                new Query.VirtualAddress(Namespace.PUBLIC, "APP1", false),
+                new Query.VirtualAddress(Namespace.PUBLIC, "nobody", true));
         for (Rendering rendering : List.of(PLAIN, GZIP, XML, COMPACT)) {
             queries.forEach(query -> reader.read(query, rendering));
         }
@@ -170,7 +171,7 @@ class RenderedOnceTest {
     @Test
     void a_cached_answer_does_not_keep_a_replaced_view_in_memory() {
         fill(10);
-        Query seldom = new Query.VirtualAddress("nobody", false);
+        Query seldom = new Query.VirtualAddress(Namespace.PUBLIC, "nobody", false);
         Answer kept = reader.read(seldom, PLAIN);
         WeakReference<Object> replaced = new WeakReference<>(publisher.current().applications());
         fill(1);
@@ -185,7 +186,7 @@ class RenderedOnceTest {
     @Test
     void the_length_of_a_requested_name_counts_towards_the_cache_limit() {
         Answer small = Answer.Whole.of(new byte[10]);
-        Query longName = new Query.VirtualAddress("x".repeat(8_000), false);
+        Query longName = new Query.VirtualAddress(Namespace.PUBLIC, "x".repeat(8_000), false);
         assertThat(RegistryReader.weight(longName, small)).isGreaterThan(16_000);
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -59,7 +60,7 @@ final class WatchRig {
     }
 
     static WatchFilter vips(String... names) {
-        return new WatchFilter(new TreeSet<>(), new TreeSet<>(List.of(names)), new TreeSet<>());
+        return new WatchFilter(Namespace.PUBLIC, new TreeSet<>(), new TreeSet<>(List.of(names)), new TreeSet<>());
     }
 
     ScriptedConnection stream(WatchFilter filter, @Nullable WatchToken since) {

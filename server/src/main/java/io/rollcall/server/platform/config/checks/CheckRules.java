@@ -1,8 +1,8 @@
 package io.rollcall.server.platform.config.checks;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,7 +128,7 @@ public final class CheckRules {
 
     public Optional<CheckSpec> forApplication(String name) {
         for (Rule rule : rules) {
-            if (ApplicationPattern.matches(rule.pattern, name)) {
+            if (Namespace.matches(rule.pattern, name)) {
                 return rule.check;
             }
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.Verdict;
@@ -7,7 +8,7 @@ import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.ReplicationHeaders;
 import io.rollcall.server.platform.http.route.Route;
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.server.platform.http.route.Scope;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.util.Header;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +23,16 @@ final class AccessRules {
     /** Explains why a known caller may not send a request; null if it may. */
     static @Nullable Problem refusal(Identity caller, Route route, HttpRequestPacket request) {
         Role needed = route.isReplicated() && ReplicationHeaders.mark(request) ? Role.EUREKA : route.role();
+        Namespace namespace = route.scope() == Scope.PUBLIC ? Namespace.PUBLIC : ContextPath.namespace(request);
         String app = needed == Role.REGISTER ? route.application(request) : null;
-        String why = !caller.has(needed)
-                ? caller.lacks(needed)
-                : app == null || app.isBlank() ? null : caller.refusalToChange(Namespace.PUBLIC.stored(app));
+        String why;
+        if (!caller.has(needed)) {
+            why = caller.lacks(needed);
+        } else if (app != null && !app.isBlank()) {
+            why = caller.refusalToChange(namespace.stored(app));
+        } else {
+            why = route.scope() == Scope.ANY ? null : caller.refusalToRead(namespace);
+        }
         return why == null ? null : new Problem(403, "Not allowed", why);
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
@@ -51,11 +52,11 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
     }
 
     /** Checks during a long request whether its sender still has access. Its secret may be removed meanwhile. */
-    public static BooleanSupplier whileCurrent(HttpRequestPacket request) {
+    public static BooleanSupplier whileCurrent(HttpRequestPacket request, Namespace namespace) {
         Admission admission = of(request);
         return () -> admission == null
                 || admission.entry == null
-                || admission.access.credentials().isCurrent(admission.entry);
+                || admission.access.credentials().mayStillRead(admission.entry, namespace);
     }
 
     /** Creates a token for the sender; empty unless it sent a name and a secret, so that no token prolongs itself. */

@@ -1,8 +1,10 @@
 package io.rollcall.server.platform.http.jersey;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.RouteHandler;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -133,12 +135,16 @@ public final class JerseyHandler implements Container, RouteHandler {
         }
     }
 
-    /** Injects Grizzly's request, and the body, which has been read already. */
+    /** Injects Grizzly's request, its namespace, and the body, which has been read already. */
     private static final class RequestParameter implements ValueParamProvider {
         @Override
         public @Nullable Function<ContainerRequest, ?> getValueProvider(Parameter parameter) {
             if (parameter.getRawType() == Request.class && parameter.isAnnotationPresent(Context.class)) {
                 return asked -> ((JerseyResponse) asked.getResponseWriter()).request();
+            }
+            if (parameter.getRawType() == Namespace.class && parameter.isAnnotationPresent(Context.class)) {
+                return asked -> ContextPath.namespace(
+                        ((JerseyResponse) asked.getResponseWriter()).request().getRequest());
             }
             return parameter.getRawType() == byte[].class && parameter.getSource() == Parameter.Source.ENTITY
                     ? asked -> ((JerseyResponse) asked.getResponseWriter()).body()

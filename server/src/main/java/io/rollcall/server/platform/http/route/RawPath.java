@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.route;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.http.wire.RequestHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -116,8 +117,9 @@ public final class RawPath {
 
     /** The method and the target of a request, for logs. */
     public static String line(HttpRequestPacket request) {
+        Namespace namespace = ContextPath.namespace(request);
         String query = request.getQueryString();
-        return request.getMethod().getMethodString() + " " + request.getRequestURI()
-                + (query == null ? "" : "?" + query);
+        return request.getMethod().getMethodString() + " " + (namespace.isPublic() ? "" : "/ns/" + namespace)
+                + request.getRequestURI() + (query == null ? "" : "?" + query);
     }
 }

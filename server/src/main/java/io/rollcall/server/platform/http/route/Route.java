@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record Route(
         String label,
         Role role,
+        Scope scope,
         boolean isReplicated,
         WorkerPool pool,
         boolean isImmediate,

@@ -13,6 +13,8 @@ import java.lang.annotation.Target;
 public @interface RoutePolicy {
     Role role();
 
+    Scope scope() default Scope.PATH;
+
     /** Whether Eureka servers send this request, too. With {@link ReplicationHeaders} it needs {@link Role#EUREKA}. */
     boolean replicated() default false;
 

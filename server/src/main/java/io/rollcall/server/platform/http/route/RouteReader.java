@@ -67,6 +67,7 @@ public record RouteReader(
             Route route = new Route(
                     label,
                     policy.role(),
+                    policy.scope(),
                     policy.replicated(),
                     policy.pool(),
                     policy.immediate(),

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.route;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
@@ -34,6 +35,7 @@ public final class RouteTable {
         unmatched = new Route(
                 RequestTimes.UNMATCHED,
                 Role.READ,
+                Scope.ANY,
                 false,
                 WorkerPool.READS,
                 true,
@@ -106,7 +108,11 @@ public final class RouteTable {
             }
         }
         if (allowed.isEmpty()) {
-            return Problem.notFound().reply();
+            String name = ContextPath.namespaceIn(HeaderBytes.path(request));
+            return (name == null || Namespace.isName(name)
+                            ? Problem.notFound()
+                            : Problem.badRequest(Namespace.whyNoName(name)))
+                    .reply();
         }
         allowed.add("OPTIONS");
         Map<String, String> allow = Map.of("Allow", String.join(",", allowed));

@@ -6,10 +6,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.platform.namespace.Namespace;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;

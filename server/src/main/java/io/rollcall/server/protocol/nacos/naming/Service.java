@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import io.rollcall.server.platform.namespace.Namespace;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 
 /** A service of one namespace, in the spelling of the client. */

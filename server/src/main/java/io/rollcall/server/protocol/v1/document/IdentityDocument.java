@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name null on a node without access file
  * @param patterns the applications that the role {@code register} may change
+ * @param namespaces patterns of the namespaces to which the role is limited; empty if its line names none
  */
 public record IdentityDocument(
-        @Nullable String name, @JsonProperty(required = true) String role, List<String> patterns) {}
+        @Nullable String name,
+        @JsonProperty(required = true) String role,
+        List<String> patterns,
+        List<String> namespaces) {}

@@ -142,7 +142,13 @@ public final class PageResource {
         Identity caller = Admission.identity(request.getRequest());
         return JsonResponse.of(json -> {
             json.writeBooleanField("demo", Boolean.getBoolean(DEMO));
-            view.write(json, InstanceSearch.of(filter, wanted), application, whole, caller);
+            view.write(
+                    json,
+                    ContextPath.namespace(request.getRequest()),
+                    InstanceSearch.of(filter, wanted),
+                    application,
+                    whole,
+                    caller);
         });
     }
 }

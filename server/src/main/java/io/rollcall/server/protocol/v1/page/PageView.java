@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.protocol.JsonResponse;
@@ -48,14 +49,15 @@ record PageView(Registry registry, RegistryReader reader) {
      */
     void write(
             JsonGenerator json,
+            Namespace namespace,
             InstanceSearch asked,
             @Nullable String only,
             boolean hadWhole,
             @Nullable Identity caller)
             throws IOException {
-        boolean whole = only == null && registry.size() <= (hadWhole ? MOST_OF_WHOLE_ONCE_SENT : MOST_OF_WHOLE);
+        boolean whole = only == null && reader.size(namespace) <= (hadWhole ? MOST_OF_WHOLE_ONCE_SENT : MOST_OF_WHOLE);
         InstanceSearch search = whole ? InstanceSearch.EVERYTHING : asked;
-        InstanceSearch.Found found = search.in(reader, only);
+        InstanceSearch.Found found = search.in(reader, namespace, only);
         List<InstanceSearch.Match> matches = found.applications();
         json.writeBooleanField("whole", whole);
         json.writeNumberField("registered", found.registered());
@@ -70,7 +72,7 @@ record PageView(Registry registry, RegistryReader reader) {
             json.writeStartObject();
             json.writeStringField("name", match.name());
             json.writeNumberField("matching", match.instances().size());
-            json.writeBooleanField("mayChange", caller == null || caller.mayChange(match.name()));
+            json.writeBooleanField("mayChange", caller == null || caller.mayChange(namespace.stored(match.name())));
             write(json, match.counts());
             if (room > 0) {
                 room -= writeRows(json, match, report, room);

@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1.why;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.platform.namespace.Namespace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

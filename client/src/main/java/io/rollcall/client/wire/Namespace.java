@@ -1,9 +1,9 @@
-package io.rollcall.server.platform.namespace;
+package io.rollcall.client.wire;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.wire.Excerpt;
+import io.rollcall.client.settings.ApplicationPattern;
 import java.util.Locale;
 
 /**
@@ -16,16 +16,24 @@ public record Namespace(String name) implements Comparable<Namespace> {
 
     public static final int MAX_LENGTH = 128;
 
+    /** Longest stored name of an application. */
+    public static final int MAX_STORED_LENGTH = MAX_LENGTH + 1 + InstanceKey.MAX_LENGTH;
+
     /** The namespace of all requests that name none. */
     public static final Namespace PUBLIC = new Namespace("public");
 
     /** @throws InvalidInstanceException if the name breaks the rules */
     public Namespace {
         if (!isName(name)) {
-            throw new InvalidInstanceException("'" + Excerpt.of(name) + "' is not a namespace: use 1 to " + MAX_LENGTH
-                    + " letters, digits, dashes and underscores");
+            throw new InvalidInstanceException(whyNoName(name));
         }
         name = name.toLowerCase(Locale.ROOT);
+    }
+
+    /** Explains the rules to somebody who wrote an invalid name. */
+    public static String whyNoName(String text) {
+        return "'" + Excerpt.of(text) + "' is not a namespace: use 1 to " + MAX_LENGTH
+                + " letters, digits, dashes and underscores";
     }
 
     public static boolean isName(String text) {
@@ -36,6 +44,33 @@ public record Namespace(String name) implements Comparable<Namespace> {
             }
         }
         return !text.isEmpty() && text.length() <= MAX_LENGTH;
+    }
+
+    /**
+     * Checks that a stored key has a valid prefix or none, and that a path can contain the rest.
+     *
+     * @throws InvalidInstanceException if it does not
+     */
+    public static InstanceKey requireStorable(InstanceKey key) {
+        shown(key).requireAddressable();
+        int slash = key.app().indexOf('/');
+        if (slash >= 0 && ofStored(key.app()).isPublic()) {
+            throw new InvalidInstanceException(
+                    "app '" + Excerpt.of(key.app()) + "' is in public, so it needs no prefix");
+        }
+        return key;
+    }
+
+    /**
+     * Whether a pattern of the configuration matches a stored application name. {@code ORDERS*} matches in every
+     * namespace, {@code DEV/ORDERS*} only in one.
+     */
+    public static boolean matches(String pattern, String application) {
+        if (pattern.indexOf('/') < 0) {
+            return ApplicationPattern.matches(pattern, shown(application));
+        }
+        return ApplicationPattern.matches(
+                pattern, application.indexOf('/') < 0 ? "PUBLIC/" + application : application);
     }
 
     /** The namespace of a stored key. */
@@ -78,6 +113,13 @@ public record Namespace(String name) implements Comparable<Namespace> {
     public String stored(String application) {
         String upper = InstanceKey.appName(application);
         return isPublic() && upper.indexOf('/') < 0 ? upper : name.toUpperCase(Locale.ROOT) + '/' + upper;
+    }
+
+    /** Whether a stored key is in this namespace. */
+    public boolean contains(InstanceKey key) {
+        String app = key.app();
+        int slash = app.indexOf('/');
+        return slash < 0 ? isPublic() : slash == name.length() && app.regionMatches(true, 0, name, 0, slash);
     }
 
     /** The stored key of an instance in this namespace. */

@@ -1,0 +1,32 @@
+package io.rollcall.server.protocol.v1;
+
+import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.RoutePolicy;
+import io.rollcall.server.platform.http.route.Scope;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.NamespacesDocument;
+import io.rollcall.server.registry.view.RegistryReader;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import org.glassfish.grizzly.http.server.Request;
+
+/** Lists {@code public} and the namespaces that have instances, as far as the caller may read them. */
+@Path(NativeApi.BASE + "/namespaces")
+public record NamespacesResource(RegistryReader reader) {
+
+    @GET
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true)
+    public Response namespaces(@Context Request request) {
+        Identity sender = Admission.identity(request.getRequest());
+        return Documents.response(new NamespacesDocument(reader.namespaces().keySet().stream()
+                .filter(namespace -> sender == null || sender.mayRead(namespace))
+                .map(namespace -> new NamespacesDocument.Listed(
+                        namespace.name(), reader.applicationCount(namespace), reader.size(namespace)))
+                .toList()));
+    }
+}
