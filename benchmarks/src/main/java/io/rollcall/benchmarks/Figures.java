@@ -14,14 +14,6 @@ public final class Figures {
         System.out.printf(Locale.ROOT, format + "%n", values);
     }
 
-    /** Prints the median, minimum and maximum of several rounds. The median should be below the aim. */
-    public static void below(String what, List<Double> rounds, double aim, String unit) {
-        Spread spread = Spread.of(rounds);
-        String range = String.format(
-                Locale.ROOT, ", median of %d rounds from %.2f to %.2f", rounds.size(), spread.least(), spread.most());
-        below(what + range, spread.median(), aim, unit);
-    }
-
     /** Prints a figure that should be below its aim. */
     public static void below(String what, double seen, double aim, String unit) {
         say(

@@ -84,13 +84,6 @@ public record Fleet(int applications, int perApplication) {
     }
 
     public List<Instance> all() {
-        return part(0, 1);
-    }
-
-    /** All instances whose number modulo {@code parts} is {@code part}. */
-    public List<Instance> part(int part, int parts) {
-        return IntStream.iterate(part, i -> i < size(), i -> i + parts)
-                .mapToObj(this::instance)
-                .toList();
+        return IntStream.range(0, size()).mapToObj(this::instance).toList();
     }
 }

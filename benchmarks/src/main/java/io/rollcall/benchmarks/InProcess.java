@@ -12,7 +12,6 @@ import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
-import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.view.Rendering;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -90,9 +89,5 @@ public final class InProcess {
 
     public Registry registry() {
         return core.registry();
-    }
-
-    public RegistryReader reader() {
-        return core.reader();
     }
 }

@@ -19,10 +19,7 @@ public record ProcessUsage(long pid) {
 
     /** Processor time so far, user and system. */
     public long cpuMillis() {
-        return cpuMillis(read("stat"));
-    }
-
-    private static long cpuMillis(String stat) {
+        String stat = read("stat");
         // The name, in parentheses, may contain blanks. User and system time are the 12th and 13th field after it.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * 1_000 / TICKS_A_SECOND;
@@ -48,7 +45,7 @@ public record ProcessUsage(long pid) {
     }
 
     /** Runs a {@code jcmd} command in the JVM and returns its output. */
-    public String jcmd(String... words) {
+    private String jcmd(String... words) {
         List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("jcmd"), String.valueOf(pid)));
         command.addAll(List.of(words));
         return TestProcess.run(Duration.ofMinutes(1), command);

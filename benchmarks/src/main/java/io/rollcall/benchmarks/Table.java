@@ -20,10 +20,6 @@ public final class Table {
         this.columns = columns;
     }
 
-    String name() {
-        return name;
-    }
-
     List<Map<String, Object>> rows() {
         return rows;
     }

@@ -33,7 +33,7 @@ import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import io.rollcall.raft.write.BatchSubmitter;
 import io.rollcall.raft.write.Proposals;
 import io.rollcall.raft.write.WriteResult;
@@ -280,7 +280,7 @@ class GroupTest {
     void a_survey_ends_at_the_leader_and_does_not_wait_for_silent_members_after_it() {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             Engine asking = stores.get("n0").engine().orElseThrow();
-            List<String> others = Peers.ids(Peers.without(asking.group().members(), "n0"));
+            List<String> others = RaftPeers.ids(RaftPeers.without(asking.group().members(), "n0"));
             stores.eventuallyLeads(others.get(0));
             stores.stop(others.get(1));
 

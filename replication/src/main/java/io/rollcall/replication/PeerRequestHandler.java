@@ -7,7 +7,7 @@ import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.cluster.BatchResult;
+import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.OutboxItem;
@@ -85,7 +85,7 @@ final class PeerRequestHandler {
                 links.summarized(sender, summary);
             }
         }
-        BatchResult received = replica.protocol().receive(sender, batch);
+        PeerStreams.Received received = replica.protocol().receive(sender, batch);
         Vector missing = received.lacking();
         if (received.gap()) {
             loop.execute(() -> synchronizer.pullFrom(sender));

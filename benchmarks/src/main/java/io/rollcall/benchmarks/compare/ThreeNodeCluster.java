@@ -1,7 +1,7 @@
 package io.rollcall.benchmarks.compare;
 
+import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.cluster.Cluster;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;

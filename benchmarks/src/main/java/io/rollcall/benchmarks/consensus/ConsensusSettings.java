@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The settings of a run.
  *
- * @param before another build, which {@code writes} measures as the side {@code before}
+ * @param before another build, which {@code consensus writes} measures as the side {@code before}
  * @param jvm added to the JVM flags of the start script
  * @param beforeJvm takes the place of {@code jvm} for the side {@code before}; empty for the same flags
  * @param dir parent of all data directories; empty for the system's temporary directory
@@ -20,7 +20,6 @@ import java.util.List;
  * @param writers numbers of concurrent writers, measured in turn
  * @param warmUp seconds before the measurement; a JVM that still compiles is several times slower
  * @param fault for {@code failover}: what happens to the leader, {@code kill} or {@code freeze}
- * @param writes persistent writes a second beside other traffic
  */
 public record ConsensusSettings(
         @Default("server/target/rollcall.jar") Path server,
@@ -37,8 +36,7 @@ public record ConsensusSettings(
         @Default("5") int rounds,
         @Default("20") int tries,
         @Default("kill") String fault,
-        @Default("100000") int entries,
-        @Default("100") int writes) {
+        @Default("100000") int entries) {
     /** The JVM flags of each node. */
     List<String> flags() throws IOException {
         return StartScript.flags(server, jvm);
@@ -60,7 +58,7 @@ public record ConsensusSettings(
     private ConsensusSettings with(Path jar, List<String> flags) {
         return new ConsensusSettings(
                 jar, before, flags, beforeJvm, dir, json, etcd, sides, writers, warmUp, seconds, rounds, tries, fault,
-                entries, writes);
+                entries);
     }
 
     Duration window() {

@@ -1,8 +1,8 @@
 package io.rollcall.benchmarks.consensus;
 
+import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.cluster.Cluster;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.rollcall.benchmarks.consensus;
 
+import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.cluster.Cluster;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.Protocol;
 import io.rollcall.benchmarks.load.Request;

@@ -31,26 +31,17 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
             "");
 
     public static Request renew(Instance instance) {
-        return put("renew", instance, "?status=UP", instance.lastDirtyTimestamp());
+        byte[] bytes = ascii("PUT " + path(instance) + "?status=UP&lastDirtyTimestamp=" + instance.lastDirtyTimestamp()
+                + COMMON + "Content-Length: 0\r\n\r\n");
+        return new Request("renew", bytes, 200, true);
     }
 
     public static Request register(Instance instance) {
         return post("register", "/eureka/apps/" + instance.app(), COMMON, EurekaJson.registration(instance), 204);
     }
 
-    /** Sets the status of an instance, like an operator. */
-    public static Request status(Instance instance, String status, long lastDirtyTimestamp) {
-        return put("status", instance, "/status?value=" + status, lastDirtyTimestamp);
-    }
-
     public static String path(Instance instance) {
         return "/eureka/apps/" + instance.app() + "/" + instance.id();
-    }
-
-    private static Request put(String name, Instance instance, String rest, long lastDirtyTimestamp) {
-        byte[] bytes = ascii("PUT " + path(instance) + rest + "&lastDirtyTimestamp=" + lastDirtyTimestamp + COMMON
-                + "Content-Length: 0\r\n\r\n");
-        return new Request(name, bytes, 200, true);
     }
 
     /** Registers a persistent instance. */
@@ -94,10 +85,6 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     Request withHeader(String line) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\r\n", "\r\n" + line + "\r\n");
         return withBytes(text.getBytes(StandardCharsets.ISO_8859_1));
-    }
-
-    public static Request read(Instance instance) {
-        return get("read", instance.app() + "/" + instance.id());
     }
 
     public static Request full() {

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
@@ -36,33 +35,12 @@ public final class Visibility {
 
     private final Server writeAt;
     private final Server readAt;
-    private final double rate;
     private final Histogram fromSent = new ConcurrentHistogram(TIMEOUT.toNanos() * 2, 3);
-    private final Histogram fromAnswered = new ConcurrentHistogram(TIMEOUT.toNanos() * 2, 3);
     private final AtomicInteger next = new AtomicInteger();
-    private final AtomicInteger polls = new AtomicInteger();
 
-    private Visibility(Server writeAt, Server readAt, double rate) {
+    private Visibility(Server writeAt, Server readAt) {
         this.writeAt = writeAt;
         this.readAt = readAt;
-        this.rate = rate;
-    }
-
-    /**
-     * A write, and how to recognize it.
-     *
-     * @param sign text that reads of the instance contain after the write and not before
-     */
-    public record Write(Request request, Instance instance, String sign) {}
-
-    /** Makes this number of writes. */
-    public static Visibility measure(Server writeAt, Server readAt, double rate, int count, IntFunction<Write> writes)
-            throws IOException, InterruptedException {
-        Visibility visibility = new Visibility(writeAt, readAt, rate);
-        long started = System.nanoTime() + 100_000_000;
-        Callable<Boolean> task = () -> visibility.writeAndFollow(started, count, writes);
-        ParallelTasks.run(Collections.nCopies(THREADS, task));
-        return visibility;
     }
 
     /**
@@ -76,43 +54,44 @@ public final class Visibility {
         List<Instance> instances = IntStream.range(first, first + count)
                 .mapToObj(NEWCOMERS::instance)
                 .toList();
-        Visibility visibility = measure(
-                writeAt, readAt, RATE, count, i -> new Write(Request.register(instances.get(i)), instances.get(i), ""));
+        Visibility visibility = new Visibility(writeAt, readAt);
+        long started = System.nanoTime() + 100_000_000;
+        Callable<Boolean> task = () -> visibility.writeAndFollow(started, instances);
+        ParallelTasks.run(Collections.nCopies(THREADS, task));
         Load.send(writeAt.port(), 4, instances.stream().map(Request::cancel).toArray(Request[]::new));
         return visibility;
     }
 
-    private boolean writeAndFollow(long started, int count, IntFunction<Write> writes) throws IOException {
+    private boolean writeAndFollow(long started, List<Instance> instances) throws IOException {
         try (HttpConnection writing = writeAt.connect();
                 HttpConnection reading = readAt.connect()) {
-            for (int i = next.getAndIncrement(); i < count; i = next.getAndIncrement()) {
-                long due = started + (long) (i * 1e9 / rate);
-                Write write = writes.apply(i);
+            for (int i = next.getAndIncrement(); i < instances.size(); i = next.getAndIncrement()) {
+                long due = started + (long) (i * 1e9 / RATE);
+                Request write = Request.register(instances.get(i));
                 Pace.until(due);
                 long sent = System.nanoTime();
-                writing.ask(write.request().bytes()).expect(write.request().expected(), "a write");
-                long answered = System.nanoTime();
-                follow(reading, write, sent);
+                writing.ask(write.bytes()).expect(write.expected(), "a write");
+
+                follow(reading, instances.get(i), sent);
                 long seen = System.nanoTime();
                 fromSent.recordValue(seen - (sent - due > LATE_NANOS ? due : sent));
-                fromAnswered.recordValue(seen - answered);
             }
             return true;
         }
     }
 
-    private void follow(HttpConnection reading, Write write, long sent) throws IOException {
-        byte[] look = HttpConnection.get(Request.path(write.instance()));
+    private void follow(HttpConnection reading, Instance instance, long sent) throws IOException {
+        byte[] look = HttpConnection.get(Request.path(instance));
         while (true) {
-            polls.incrementAndGet();
+
             HttpAnswer answer = reading.ask(look);
-            if (answer.status() != 404 && answer.expect(200, "a read").contains(write.sign())) {
+            if (answer.status() != 404) {
+                answer.expect(200, "a read");
                 return;
             }
             long passed = System.nanoTime() - sent;
             if (passed > TIMEOUT.toNanos()) {
-                throw new IOException(readAt.name() + " did not show "
-                        + write.instance().key() + " " + write.sign() + " within " + TIMEOUT);
+                throw new IOException(readAt.name() + " did not show " + instance.key() + " within " + TIMEOUT);
             }
             Pace.pause(passed < FAST_POLLING_NANOS ? FAST_POLL : SLOW_POLL);
         }
@@ -120,9 +99,5 @@ public final class Visibility {
 
     public Histogram fromSent() {
         return fromSent;
-    }
-
-    public Histogram fromAnswered() {
-        return fromAnswered;
     }
 }

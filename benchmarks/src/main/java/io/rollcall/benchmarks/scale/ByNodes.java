@@ -1,5 +1,6 @@
 package io.rollcall.benchmarks.scale;
 
+import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
@@ -7,7 +8,6 @@ import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
-import io.rollcall.benchmarks.cluster.Cluster;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.Pressure;
 import io.rollcall.benchmarks.load.Request;

@@ -29,9 +29,9 @@ final class ByWatchers {
                 "one node with 1,000 instances, by watchers of all of them",
                 "watchers",
                 "heap bytes a watcher",
-                "first told, ms",
-                "half told, ms",
-                "all told, ms",
+                "first notified, ms",
+                "half notified, ms",
+                "all notified, ms",
                 "CPU ms a change");
         for (int count : settings.watchers()) {
             System.err.println("measuring " + count + " watchers");

@@ -4,16 +4,14 @@ import io.rollcall.client.ClientCounts;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** Counts the events of a client. Thread-safe. */
+@SuppressWarnings("EnumOrdinal") // an array index that never leaves this class
 public final class EventCounter {
     private final AtomicLongArray counts = new AtomicLongArray(ClientEvent.values().length);
 
-    @SuppressWarnings("EnumOrdinal")
-    public // array index that never leaves this class
-    void count(ClientEvent event) {
+    public void count(ClientEvent event) {
         counts.incrementAndGet(event.ordinal());
     }
 
-    @SuppressWarnings("EnumOrdinal")
     private long of(ClientEvent event) {
         return counts.get(event.ordinal());
     }

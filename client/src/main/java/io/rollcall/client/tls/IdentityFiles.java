@@ -25,12 +25,12 @@ public final class IdentityFiles {
     private final ReloadedFiles<Recent> files;
 
     /** The newest identity, and the one before for handshakes that began with it. */
-    private record Recent(Identity newest, Identity before, int number) {}
+    private record Recent(KeyAndChain newest, KeyAndChain before, int number) {}
 
     private IdentityFiles(Path key, Path certificates) throws UnusableFileException {
         this.files = new ReloadedFiles<>(List.of(key, certificates), (before, read) -> {
             int number = before == null ? 0 : before.number + 1;
-            Identity identity = Identity.of(
+            KeyAndChain identity = KeyAndChain.of(
                     "identity-" + number, read.get(0).privateKey(), read.get(1).certificates(), key, certificates);
             Optional<String> invalid = identity.invalidity();
             if (invalid.isPresent()

@@ -58,11 +58,6 @@ public record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail
                 .max(Comparator.comparingLong(SnapshotName::index));
     }
 
-    /** Last log index in the snapshot; -1 if there is none. */
-    long snapshotIndex() {
-        return snapshot.map(SnapshotName::index).orElse(-1L);
-    }
-
     /** Position of the last entry; its index is -1 if there is none. */
     public TermIndex last() {
         if (!tail.isEmpty()) {

@@ -7,7 +7,7 @@ import io.rollcall.raft.model.MemberCertificates;
 import io.rollcall.raft.model.PeerSecurity.MutualTls;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberTls;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import io.rollcall.raft.transport.TransportFactory;
 import java.io.IOException;
 import java.util.Optional;
@@ -73,7 +73,7 @@ public final class Engine {
     /** The group as this member first knows it. A member that joins learns the other members from the leader. */
     private static RaftGroup group(RaftSettings settings, Bootstrap bootstrap) {
         return bootstrap == Bootstrap.FORMED
-                ? RaftGroup.valueOf(groupId(settings), Peers.of(settings))
+                ? RaftGroup.valueOf(groupId(settings), RaftPeers.of(settings))
                 : RaftGroup.valueOf(groupId(settings));
     }
 
@@ -93,7 +93,8 @@ public final class Engine {
             throws IOException {
         Engine engine = new Engine(settings, guard, disconnected, bootstrap, removed);
         try {
-            engine.client.addMembers(settings.others().stream().map(Peers::of).toList());
+            engine.client.addMembers(
+                    settings.others().stream().map(RaftPeers::of).toList());
             engine.server.start();
             if (bootstrap.isPresent()) {
                 engine.group.open();
@@ -163,7 +164,8 @@ public final class Engine {
         try {
             OptionalLong removal = removedAfter;
             boolean isRemoved = removal.isPresent() && removal.getAsLong() == group.configurationIndex();
-            return !isRemoved && Peers.find(group.members(), settings.self()).isPresent();
+            return !isRemoved
+                    && RaftPeers.find(group.members(), settings.self()).isPresent();
         } catch (IOException closed) {
             return false;
         }

@@ -3,7 +3,7 @@ package io.rollcall.raft.engine;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.transport.MemberRpc;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -99,10 +99,10 @@ public final class GroupState {
 
     /** The current members, with the addresses from the settings where these name the member. */
     public List<RaftPeer> membersAsConfigured() {
-        List<RaftPeer> configured = Peers.of(settings);
+        List<RaftPeer> configured = RaftPeers.of(settings);
         return members().stream()
-                .map(peer -> Peers.find(configured, peer.getId().toString())
-                        .filter(Peers::hasAddress)
+                .map(peer -> RaftPeers.find(configured, peer.getId().toString())
+                        .filter(RaftPeers::hasAddress)
                         .orElse(peer))
                 .toList();
     }
@@ -145,7 +145,7 @@ public final class GroupState {
         }
         return info == null || info.getLeaderId() != null
                 ? List.of()
-                : Peers.without(members(), settings.self()).stream()
+                : RaftPeers.without(members(), settings.self()).stream()
                         .map(RaftPeer::getId)
                         .toList();
     }

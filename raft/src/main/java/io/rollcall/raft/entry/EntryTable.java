@@ -28,7 +28,7 @@ public final class EntryTable {
     /** The keys of the last changes. Their entries would keep replaced statements in memory. */
     private final ArrayDeque<InstanceKey> recent = new ArrayDeque<>();
 
-    private final Sessions sessions = new Sessions();
+    private final ProposerSessions sessions = new ProposerSessions();
     private final List<AppliedListener> listeners = new ArrayList<>();
     private volatile long seq;
     /** Sum of the entries' checksums, so that a change costs no more than its entry. */

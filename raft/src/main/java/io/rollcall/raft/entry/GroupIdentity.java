@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A random number that tells groups apart which were formed separately under the same name. The first leader writes it
- * into the log as the proposer of a batch that changes no entry. It is then a {@link Session}, which members of every
+ * into the log as the proposer of a batch that changes no entry. It is then a {@link ProposerSession}, which members of every
  * version keep in their tables and snapshots. Stateless.
  */
 public final class GroupIdentity {
@@ -47,7 +47,7 @@ public final class GroupIdentity {
             return Optional.of(batch(new BatchId(random, FIRST_NUMBER)));
         }
         List<BatchId> all = table.lastBatches();
-        return known.filter(id -> all.size() - all.indexOf(id) > Sessions.MAX / 2)
+        return known.filter(id -> all.size() - all.indexOf(id) > ProposerSessions.MAX / 2)
                 .map(id -> batch(new BatchId(id.proposer(), id.number() + 1)));
     }
 

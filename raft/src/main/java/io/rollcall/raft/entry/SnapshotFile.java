@@ -49,7 +49,7 @@ public final class SnapshotFile {
                 write(to, one.toBytes());
             }
             to.writeInt(copy.sessions().size());
-            for (Session session : copy.sessions()) {
+            for (ProposerSession session : copy.sessions()) {
                 write(
                         to,
                         new ByteWriter()
@@ -104,10 +104,10 @@ public final class SnapshotFile {
                         .ifPresent(entries::add);
             }
             int sessionCount = from.readInt();
-            if (sessionCount < 0 || sessionCount > Sessions.MAX) {
+            if (sessionCount < 0 || sessionCount > ProposerSessions.MAX) {
                 throw new MalformedBytesException("a count of " + sessionCount + " sessions");
             }
-            List<Session> sessions = new ArrayList<>(sessionCount);
+            List<ProposerSession> sessions = new ArrayList<>(sessionCount);
             for (int i = 0; i < sessionCount; i++) {
                 sessions.add(read(from, "a session", MAX_SESSION_BYTES, SnapshotFile::readSession));
             }
@@ -140,10 +140,10 @@ public final class SnapshotFile {
         return read;
     }
 
-    private static Session readSession(ByteReader from) {
+    private static ProposerSession readSession(ByteReader from) {
         BatchId last = new BatchId(from.i64(), from.count("a batch's number", 1));
         byte[] results = from.bytes("the results of a batch", MAX_SESSION_BYTES);
-        return new Session(last, BatchCodec.readResults(ByteBuffer.wrap(results)));
+        return new ProposerSession(last, BatchCodec.readResults(ByteBuffer.wrap(results)));
     }
 
     private static MalformedBytesException damaged(Path file, String what, Exception cause) {

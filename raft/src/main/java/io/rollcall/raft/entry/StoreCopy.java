@@ -8,7 +8,7 @@ import java.util.List;
  * @param seq number of changes that led to this state
  * @param sessions in the order of their last batch
  */
-public record StoreCopy(long seq, List<PersistentEntry> entries, List<Session> sessions) {
+public record StoreCopy(long seq, List<PersistentEntry> entries, List<ProposerSession> sessions) {
     public static final StoreCopy EMPTY = new StoreCopy(0, List.of(), List.of());
 
     public StoreCopy {

@@ -56,7 +56,8 @@ public record TableDigest(long checksum, List<BatchId> lastBatches) {
         }
         // A full table may have dropped the session of that proposer.
         long proposer = other.last().proposer();
-        return lastBatches.size() < Sessions.MAX || lastBatches.stream().anyMatch(own -> own.proposer() == proposer);
+        return lastBatches.size() < ProposerSessions.MAX
+                || lastBatches.stream().anyMatch(own -> own.proposer() == proposer);
     }
 
     private BatchId last() {

@@ -8,7 +8,7 @@ import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.EngineClient;
 import io.rollcall.raft.entry.GroupIdentity;
 import io.rollcall.raft.model.RaftSettings;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,8 +47,9 @@ final class ChecksumRound {
     void check(Engine running) {
         writeIdentity(running);
         Comparisons comparisons = running.machine().comparisons();
-        List<String> others =
-                running.isMember() ? Peers.ids(Peers.without(running.group().members(), settings.self())) : List.of();
+        List<String> others = running.isMember()
+                ? RaftPeers.ids(RaftPeers.without(running.group().members(), settings.self()))
+                : List.of();
         comparisons.others(others);
         questions.keySet().retainAll(others);
         reported.retainAll(others);

@@ -8,7 +8,7 @@ import io.rollcall.raft.engine.Lifecycle;
 import io.rollcall.raft.group.GroupSurvey.Leader;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.State;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -189,7 +189,7 @@ final class GroupJoiner {
     }
 
     private void rejoin(Engine engine, Leader leader) throws IOException {
-        List<RaftPeer> others = Peers.without(leader.members(), settings.self());
+        List<RaftPeer> others = RaftPeers.without(leader.members(), settings.self());
         // Written first, so that the member resumes here if it is stopped before the end.
         MemberFile.write(settings, Bootstrap.REJOINING);
         require(engine.client().changeMembers(leader.id(), leader.members(), others), "taken out of the group");
@@ -211,7 +211,7 @@ final class GroupJoiner {
 
     private void addSelf(Engine engine, RaftPeerId leader, List<RaftPeer> others) throws IOException {
         List<RaftPeer> wanted = new ArrayList<>(others);
-        wanted.add(Peers.of(settings.selfMember()
+        wanted.add(RaftPeers.of(settings.selfMember()
                 .orElseThrow(() -> new IllegalStateException("a member without an address can not join"))));
         require(engine.client().changeMembers(leader, others, wanted), "added to the group");
         MemberFile.write(settings, Bootstrap.JOINED);

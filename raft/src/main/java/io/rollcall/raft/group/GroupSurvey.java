@@ -6,7 +6,7 @@ import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.GroupState;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -41,7 +41,7 @@ public record GroupSurvey(
         List<String> refusing) {
     public record Leader(RaftPeerId id, List<RaftPeer> members) {
         boolean leads(String member) {
-            return Peers.find(members, member).isPresent();
+            return RaftPeers.find(members, member).isPresent();
         }
     }
 
@@ -107,9 +107,9 @@ public record GroupSurvey(
     private static List<Member> others(RaftSettings settings, GroupState group) {
         return group.members().isEmpty()
                 ? settings.others()
-                : Peers.without(group.membersAsConfigured(), settings.self()).stream()
-                        .filter(Peers::hasAddress)
-                        .map(Peers::member)
+                : RaftPeers.without(group.membersAsConfigured(), settings.self()).stream()
+                        .filter(RaftPeers::hasAddress)
+                        .map(RaftPeers::member)
                         .toList();
     }
 

@@ -6,7 +6,7 @@ import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.log.DurableFile;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.MembershipResult;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public final class InvitedMembers {
             return;
         }
         if (expected.removeIf(
-                member -> Peers.find(running.group().members(), member.id()).isPresent())) {
+                member -> RaftPeers.find(running.group().members(), member.id()).isPresent())) {
             save();
         }
         isAsking = true;
@@ -101,7 +101,7 @@ public final class InvitedMembers {
 
     private static boolean isWaiting(Engine running, Member member) {
         try {
-            running.client().addMembers(List.of(Peers.of(member)));
+            running.client().addMembers(List.of(RaftPeers.of(member)));
             return running.client().groupInfo(RaftPeerId.valueOf(member.id())).isPresent();
         } catch (IOException | RuntimeException absent) {
             return false;

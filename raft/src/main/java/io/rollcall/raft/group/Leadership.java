@@ -3,7 +3,7 @@ package io.rollcall.raft.group;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.GroupState;
 import io.rollcall.raft.model.StoreStatus.Role;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
 
     /** The members except the leader. */
     List<RaftPeer> followers() {
-        return Peers.without(running.group().members(), leader.toString());
+        return RaftPeers.without(running.group().members(), leader.toString());
     }
 
     /**
@@ -47,7 +47,7 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
     CompletableFuture<Boolean> majority(Function<RaftPeerId, CompletableFuture<Boolean>> question) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         AtomicInteger missing = new AtomicInteger(running.group().members().size() / 2);
-        CompletableFuture<?>[] answers = Peers.without(
+        CompletableFuture<?>[] answers = RaftPeers.without(
                         followers(), running.client().self().toString())
                 .stream()
                 .map(voter -> question.apply(voter.getId()).thenAccept(agrees -> {
@@ -63,7 +63,7 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
 
     /** The time that this member leaves to the followers whose turn comes first. */
     Duration waitForTurn() {
-        List<String> order = Peers.ids(followers()).stream().sorted().toList();
+        List<String> order = RaftPeers.ids(followers()).stream().sorted().toList();
         return TURN.multipliedBy(
                 Math.max(0, order.indexOf(running.client().self().toString())));
     }

@@ -6,7 +6,7 @@ import io.rollcall.raft.engine.Lifecycle;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.RaftSettings;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,17 +64,17 @@ public final class MembershipChanges {
     private CompletableFuture<MembershipResult> beginAdd(Member member) {
         return submit((running, leader) -> {
             List<RaftPeer> current = running.group().membersAsConfigured();
-            if (Peers.find(current, member.id()).isPresent()) {
+            if (RaftPeers.find(current, member.id()).isPresent()) {
                 throw new IllegalArgumentException(member.id() + " is a member already");
             }
             List<RaftPeer> wanted = new ArrayList<>(current);
-            wanted.add(Peers.of(member));
+            wanted.add(RaftPeers.of(member));
             // The same check as for the configured members. Without TLS, it keeps this member from connecting to an
             // address that is not on loopback and sending the log there.
-            RaftSettings.requireMembers(wanted.stream().map(Peers::member).toList(), settings.security());
+            RaftSettings.requireMembers(wanted.stream().map(RaftPeers::member).toList(), settings.security());
             // Connections go to the address in the settings, if these name the member.
-            Member called = Peers.find(Peers.of(settings), member.id())
-                    .map(Peers::member)
+            Member called = RaftPeers.find(RaftPeers.of(settings), member.id())
+                    .map(RaftPeers::member)
                     .orElse(member);
             Optional<String> refusal = new NewMemberCheck(running, called).refusal();
             if (refusal.isPresent()) {
@@ -91,7 +91,7 @@ public final class MembershipChanges {
             if (current.size() == 1) {
                 throw new IllegalArgumentException(id + " is the only member");
             }
-            List<RaftPeer> wanted = Peers.without(current, id);
+            List<RaftPeer> wanted = RaftPeers.without(current, id);
             return result(running.client().changeMembers(leader, current, wanted), wanted);
         });
     }
@@ -130,13 +130,13 @@ public final class MembershipChanges {
     }
 
     private static RaftPeer requireMember(List<RaftPeer> members, String id) {
-        return Peers.find(members, id)
+        return RaftPeers.find(members, id)
                 .orElseThrow(() ->
-                        new IllegalArgumentException(id + " is no member; the members are " + Peers.ids(members)));
+                        new IllegalArgumentException(id + " is no member; the members are " + RaftPeers.ids(members)));
     }
 
     private static MembershipResult result(RaftClientReply reply, List<RaftPeer> members) {
-        return reply.isSuccess() ? new MembershipResult.Done(Peers.ids(members)) : refused(reply.getException());
+        return reply.isSuccess() ? new MembershipResult.Done(RaftPeers.ids(members)) : refused(reply.getException());
     }
 
     /** The engine's own messages name its classes, and not what an operator can do. */

@@ -5,7 +5,7 @@ import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberAnswers;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.util.List;
@@ -28,7 +28,7 @@ record NewMemberCheck(Engine engine, Member member) {
     /** Why the node must not be added; empty if it may. Blocks for some seconds at most. */
     Optional<String> refusal() {
         RaftPeerId id = RaftPeerId.valueOf(member.id());
-        engine.client().addMembers(List.of(Peers.of(member)));
+        engine.client().addMembers(List.of(RaftPeers.of(member)));
         try {
             return engine.client().groupInfo(id).flatMap(info -> refusal(id, info));
         } catch (GroupMismatchException another) {
@@ -73,11 +73,12 @@ record NewMemberCheck(Engine engine, Member member) {
     private boolean seemsRemoved(GroupInfoReply info) {
         List<RaftPeer> theirs = List.copyOf(info.getGroup().getPeers());
         ServerRpcProto leader = info.getRoleInfoProto().getFollowerInfo().getLeaderInfo();
-        boolean isLed = Peers.find(theirs, member.id()).isPresent()
+        boolean isLed = RaftPeers.find(theirs, member.id()).isPresent()
                 && !leader.getId().getId().isEmpty()
                 && leader.getLastRpcElapsedTimeMs() < LED_MILLIS;
         return !isLed
-                && Peers.ids(theirs).stream().anyMatch(Peers.ids(engine.group().members())::contains);
+                && RaftPeers.ids(theirs).stream()
+                        .anyMatch(RaftPeers.ids(engine.group().members())::contains);
     }
 
     private String otherName(String found) {

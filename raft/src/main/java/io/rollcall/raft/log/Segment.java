@@ -102,13 +102,13 @@ final class Segment {
 
     /** Position after the length field that begins at {@code from}; -1 if it is cut off or longer than five bytes. */
     private int lengthEnd(int from) {
-        return Varint.end(bytes, from, Math.min(from + 5, bytes.length));
+        return varintEnd(bytes, from, Math.min(from + 5, bytes.length));
     }
 
     /** End of the entry that begins at {@code from}; -1 if no complete entry begins there. */
     private int entryAt(int from, long expected) throws DamagedStoreException {
         int body = lengthEnd(from);
-        long length = body < 0 ? 0 : Varint.value(bytes, from, body);
+        long length = body < 0 ? 0 : varint(bytes, from, body);
         if (length == 0 || length > maxEntryBytes || body + length + 4 > bytes.length) {
             return -1;
         }
@@ -118,9 +118,9 @@ final class Segment {
         if (!hasChecksum(end, sum)) {
             return -1;
         }
-        int termEnd = Varint.fieldEnd(bytes, body, end, TERM_TAG);
-        int indexEnd = Varint.fieldEnd(bytes, termEnd, end, INDEX_TAG);
-        requireNext(from, Varint.value(bytes, body + 1, termEnd), Varint.value(bytes, termEnd + 1, indexEnd), expected);
+        int termEnd = fieldEnd(bytes, body, end, TERM_TAG);
+        int indexEnd = fieldEnd(bytes, termEnd, end, INDEX_TAG);
+        requireNext(from, varint(bytes, body + 1, termEnd), varint(bytes, termEnd + 1, indexEnd), expected);
         return end + 4;
     }
 
@@ -217,7 +217,7 @@ final class Segment {
             }
             return Long.MAX_VALUE;
         }
-        long length = Varint.value(bytes, end, body);
+        long length = varint(bytes, end, body);
         if (length > maxEntryBytes) {
             throw damaged(end, "an entry of " + length + " bytes");
         }
@@ -245,5 +245,29 @@ final class Segment {
 
     private DamagedStoreException damaged(int at, String what) {
         return new DamagedStoreException("the log " + file + " is damaged at byte " + at + ": " + what);
+    }
+
+    /** Position after protobuf's varint that begins at {@code from}; -1 if it does not end before {@code to}. */
+    private static int varintEnd(byte[] bytes, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (bytes[at] >= 0) {
+                return at + 1;
+            }
+        }
+        return -1;
+    }
+
+    /** Position after the field with this tag; {@code from} if another begins there, because 0 is left out. */
+    private static int fieldEnd(byte[] bytes, int from, int to, byte tag) {
+        return from < to && bytes[from] == tag ? Math.max(from, varintEnd(bytes, from + 1, to)) : from;
+    }
+
+    /** The varint from {@code from} to {@code end}. */
+    private static long varint(byte[] bytes, int from, int end) {
+        long value = 0;
+        for (int at = end - 1; at >= from; at--) {
+            value = value << 7 | (bytes[at] & 0x7F);
+        }
+        return value;
     }
 }

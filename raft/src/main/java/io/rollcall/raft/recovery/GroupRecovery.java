@@ -11,7 +11,7 @@ import io.rollcall.raft.log.DurableFile;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
-import io.rollcall.raft.transport.Peers;
+import io.rollcall.raft.transport.RaftPeers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -177,7 +177,7 @@ public final class GroupRecovery implements AutoCloseable {
         return member().members().stream()
                 .filter(known ->
                         known.id().equals(member().id()) && !known.address().isEmpty())
-                .map(known -> Peers.of(Member.at(known.id(), known.address())))
+                .map(known -> RaftPeers.of(Member.at(known.id(), known.address())))
                 .findFirst()
                 .orElseGet(() -> RaftPeer.newBuilder().setId(member().id()).build());
     }

@@ -99,15 +99,15 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     /** The address in the settings takes precedence. A member that they do not name is called at its newest address. */
     @Override
     public void addRaftPeers(Collection<RaftPeer> peers) {
-        List<RaftPeer> configured = Peers.of(settings);
+        List<RaftPeer> configured = RaftPeers.of(settings);
         List<RaftPeer> others = peers.stream()
                 .filter(peer -> !peer.getId().equals(server.getId()))
-                .map(peer -> Peers.find(configured, peer.getId().toString()).orElse(peer))
-                .filter(Peers::hasAddress)
+                .map(peer -> RaftPeers.find(configured, peer.getId().toString()).orElse(peer))
+                .filter(RaftPeers::hasAddress)
                 .toList();
         older.add(others);
         for (RaftPeer peer : others) {
-            Member member = Peers.member(peer);
+            Member member = RaftPeers.member(peer);
             links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
         }
     }
@@ -226,9 +226,8 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     }
 
     /** Asks another member about its group, or to change it, and waits for the answer. */
-    @SuppressWarnings("unchecked")
-    public // the engine answers each type of request with its type of reply
-    <T extends RaftClientReply> T ask(
+    @SuppressWarnings("unchecked") // the engine answers each type of request with its type of reply
+    public <T extends RaftClientReply> T ask(
             RaftClientRequest request, MemberCall call, MessageLite encoded, Decoder<T> answer, Duration within)
             throws IOException {
         T reply = ask(request.getServerId(), call, encoded, answer, within, () ->

@@ -74,13 +74,13 @@ class EntryTableTest {
 
     @Test
     void proposers_without_end_are_forgotten_from_the_oldest_on() {
-        for (long proposer = 1; proposer <= Sessions.MAX; proposer++) {
+        for (long proposer = 1; proposer <= ProposerSessions.MAX; proposer++) {
             apply(proposer, 1, Command.register(X, Expected.ANYTHING));
         }
         apply(1, 2, Command.register(X, Expected.ANYTHING));
-        apply(Sessions.MAX + 1, 1, Command.register(X, Expected.ANYTHING));
+        apply(ProposerSessions.MAX + 1, 1, Command.register(X, Expected.ANYTHING));
         assertThat(table.copy().sessions())
-                .hasSize(Sessions.MAX)
+                .hasSize(ProposerSessions.MAX)
                 .extracting(session -> session.last().proposer())
                 .contains(1L)
                 .doesNotContain(2L);

@@ -72,7 +72,7 @@ class TableDigestTest {
     @Test
     void a_dropped_session_is_not_taken_for_a_missing_batch() {
         TableDigest early = after(table, 1, register("x", 1));
-        for (int proposer = 2; proposer <= Sessions.MAX + 1; proposer++) {
+        for (int proposer = 2; proposer <= ProposerSessions.MAX + 1; proposer++) {
             after(table, proposer, register("x", 1));
         }
 
@@ -86,7 +86,7 @@ class TableDigestTest {
         assertThat(table.seq()).isZero();
         assertThat(GroupIdentity.dueBatch(table.digest(), 9)).isEmpty();
 
-        for (int proposer = 1; proposer <= 3 * Sessions.MAX; proposer++) {
+        for (int proposer = 1; proposer <= 3 * ProposerSessions.MAX; proposer++) {
             after(table, proposer, register("x", 1));
             writeIdentityIfDue(table, 9);
         }

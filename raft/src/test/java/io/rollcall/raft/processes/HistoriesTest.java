@@ -11,13 +11,10 @@ import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -85,18 +82,9 @@ class HistoriesTest {
     @Test
     void every_history_is_explained_by_one_order_and_nothing_acknowledged_is_lost() throws Exception {
         processes.answerReads(Reads.BY_BARRIER);
-        Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
-        Map<Fault, Long> slowest = new EnumMap<>(Fault.class);
-        long operations = 0;
-        long unknown = 0;
-        long start = System.nanoTime();
         for (int i = 0; i < HISTORIES; i++) {
             Result result = new HistoryRun(processes, SEED + i, ANY).run();
             requireExplained(result);
-            result.faults().forEach(fault -> faults.merge(fault, 1, Integer::sum));
-            result.nextChangeMillis().forEach((fault, millis) -> slowest.merge(fault, millis, Math::max));
-            operations += result.recording().size();
-            unknown += result.recording().unknown();
             if (HISTORIES > MANY && (i + 1) % MANY == 0) {
                 System.out.println((i + 1) + " of " + HISTORIES + " histories, the last: " + result);
             }
@@ -109,16 +97,6 @@ class HistoriesTest {
                             .filter(status -> status.snapshotIndex() > 0)
                             .isPresent()));
         }
-        System.out.printf(
-                "%d histories from seed %d are linearizable: %d operations, %d of unknown outcome, faults %s, slowest"
-                        + " next change in ms %s, %d s%n",
-                HISTORIES,
-                SEED,
-                operations,
-                unknown,
-                faults,
-                slowest,
-                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
     }
 
     @Test

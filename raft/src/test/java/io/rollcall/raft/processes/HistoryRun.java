@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.raft.processes.Processes.Status;
 import io.rollcall.testkit.TcpProxy;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -42,7 +40,6 @@ final class HistoryRun {
     private final List<String> keys;
     private final List<HistoryClient> clients;
     private final List<Fault> faults = new ArrayList<>();
-    private final Map<Fault, Long> nextChangeMillis = new EnumMap<>(Fault.class);
     private int given;
 
     /** @param leaderFaults faults of which at least one hits the leader */
@@ -62,15 +59,9 @@ final class HistoryRun {
      * The result of a history.
      *
      * @param faults the injected faults in order
-     * @param nextChangeMillis longest time from a fault to the acknowledgement of a change that was requested after it
      * @param unexplained keys whose history is not linearizable
      */
-    record Result(
-            long seed,
-            List<Fault> faults,
-            Recording recording,
-            Map<Fault, Long> nextChangeMillis,
-            List<String> unexplained) {
+    record Result(long seed, List<Fault> faults, Recording recording, List<String> unexplained) {
         @Override
         public String toString() {
             return "history " + seed + ": " + faults + ", " + recording.size() + " operations, " + recording.unknown()
@@ -94,7 +85,7 @@ final class HistoryRun {
         assertThat(faults).as("the leader was lost").anyMatch(Fault::hitsLeader);
         assertThat(recording.unknown()).as("an outcome is unknown").isPositive();
         readAll();
-        Result result = new Result(seed, faults, recording, nextChangeMillis, recording.unexplained());
+        Result result = new Result(seed, faults, recording, recording.unexplained());
         if (result.unexplained().isEmpty()) {
             awaitEqual();
         }
@@ -203,9 +194,6 @@ final class HistoryRun {
         }
         trickle(50, () -> hasLeader(processes.ids()));
         trickle(20, () -> recording.firstChangeAfter(struck).isPresent());
-        long took =
-                TimeUnit.NANOSECONDS.toMillis(recording.firstChangeAfter(struck).orElseThrow() - struck);
-        nextChangeMillis.merge(fault, took, Math::max);
         trickle(20, this::areAllRunning);
     }
 

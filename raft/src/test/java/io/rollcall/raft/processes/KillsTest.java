@@ -34,7 +34,6 @@ class KillsTest {
     private final Random random = new Random(SEED);
     private final Processes processes;
     private final List<KeyWriter> writers;
-    private long slowestMillis;
     private int lostFiles;
 
     KillsTest(@TempDir Path directory) {
@@ -81,14 +80,6 @@ class KillsTest {
             }
         }
         assertThat(lostFiles).as("files that lost what was not forced").isPositive();
-        System.out.printf(
-                "%d kills of all members, seed %d: %d writes acknowledged and none lost, %d of unknown outcome; slowest"
-                        + " from the start of the processes until all answer: %d ms%n",
-                KILLS,
-                SEED,
-                acknowledged(),
-                writers.stream().mapToLong(KeyWriter::unknown).sum(),
-                slowestMillis);
     }
 
     private long acknowledged() {
@@ -137,12 +128,11 @@ class KillsTest {
     private void check() {
         writers.forEach(KeyWriter::pause);
         try {
-            long start = System.nanoTime();
+
             processes.startAll();
             for (String id : processes.ids()) {
                 Processes.await().until(() -> !Objects.equals(processes.ask(id, "read w0-0"), "fail"));
             }
-            slowestMillis = Math.max(slowestMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
             Set<Map<String, String>> seen = new HashSet<>();
             processes.ids().forEach(id -> seen.add(entries(id)));
             assertThat(seen).as("what the members hold, at %s", statuses()).hasSize(1);

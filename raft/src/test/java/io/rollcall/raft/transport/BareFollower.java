@@ -59,7 +59,7 @@ final class BareFollower implements AutoCloseable {
                 .setServerId(RaftPeerId.valueOf("n0"))
                 .setProperties(EngineProperties.of(settings))
                 .setOption(StartupOption.RECOVER)
-                .setGroup(RaftGroup.valueOf(id, Peers.of(settings)))
+                .setGroup(RaftGroup.valueOf(id, RaftPeers.of(settings)))
                 .setStateMachine(new Machine())
                 .build();
         server.start();

@@ -227,7 +227,7 @@ class MemberCatchUpTest {
         Engine follower = stores.get("n2").engine().orElseThrow();
         List<RaftPeer> current = follower.group().members();
         List<RaftPeer> wanted =
-                Stream.concat(current.stream(), Stream.of(Peers.of(member))).toList();
+                Stream.concat(current.stream(), Stream.of(RaftPeers.of(member))).toList();
         return catchThrowable(() -> follower.client().changeMembers(RaftPeerId.valueOf("n0"), current, wanted));
     }
 }

@@ -337,7 +337,7 @@ class RatisAssumptionsTest {
             RaftStore leader = stores.start("n0", stores.members().subList(0, 1));
             Stores.committed(leader, Stores.register("alone"));
             Engine engine = leader.engine().orElseThrow();
-            List<RaftPeer> both = Peers.of(stores.settings("n0", stores.members()));
+            List<RaftPeer> both = RaftPeers.of(stores.settings("n0", stores.members()));
             CompletableFuture<Throwable> failure = CompletableFuture.supplyAsync(
                     () -> catchThrowable(() -> {
                         throw engine.client()

@@ -5,7 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.request.EurekaComparison;
+import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.RequestOrigin;
@@ -100,15 +100,16 @@ final class FullComparison {
     }
 
     /** @param found the results so far, by instance */
-    private void compare(List<RegisteredInstance> theirs, int from, Map<InstanceKey, EurekaComparison> found) {
+    private void compare(
+            List<RegisteredInstance> theirs, int from, Map<InstanceKey, EurekaReconciliation.Result> found) {
         if (stopped) {
             return;
         }
         int to = Math.min(from + CHUNK, theirs.size());
         for (RegisteredInstance each : theirs.subList(from, to)) {
-            EurekaComparison result = replica.compare(each);
-            if (result == EurekaComparison.LACKED_HERE && !tryRegister(each)) {
-                result = EurekaComparison.AGREED;
+            EurekaReconciliation.Result result = replica.compare(each);
+            if (result == EurekaReconciliation.Result.LACKED_HERE && !tryRegister(each)) {
+                result = EurekaReconciliation.Result.AGREED;
             }
             found.putIfAbsent(each.key(), result);
         }
@@ -132,19 +133,20 @@ final class FullComparison {
         }
     }
 
-    private void end(int all, Map<InstanceKey, EurekaComparison> found) {
+    private void end(int all, Map<InstanceKey, EurekaReconciliation.Result> found) {
         Map<InstanceKey, TargetState> offers = new TreeMap<>();
         found.forEach((key, result) -> {
-            if (result == EurekaComparison.CANCELLED_HERE) {
+            if (result == EurekaReconciliation.Result.CANCELLED_HERE) {
                 offers.put(key, TargetState.CANCEL);
             }
         });
         for (InstanceKey key : replica.leases().ownInstances()) {
-            EurekaComparison result = found.get(key);
-            boolean agreed = result == EurekaComparison.AGREED || result == EurekaComparison.LACKED_HERE;
+            EurekaReconciliation.Result result = found.get(key);
+            boolean agreed =
+                    result == EurekaReconciliation.Result.AGREED || result == EurekaReconciliation.Result.LACKED_HERE;
             LiveInstance own = agreed ? null : replica.get(key);
             if (own != null) {
-                boolean differs = result == EurekaComparison.OTHER_HERE;
+                boolean differs = result == EurekaReconciliation.Result.OTHER_HERE;
                 offers.put(key, differs ? TargetState.everythingOf(own) : TargetState.REGISTER);
             }
         }
@@ -153,7 +155,7 @@ final class FullComparison {
                 .map(offer -> new TargetQueue.Entry(offer.getKey(), offer.getValue(), now, Long.MAX_VALUE))
                 .toList();
         read = all;
-        learned = Collections.frequency(found.values(), EurekaComparison.LACKED_HERE);
+        learned = Collections.frequency(found.values(), EurekaReconciliation.Result.LACKED_HERE);
         offered = differences.size();
         failures = 0;
         failure = "";

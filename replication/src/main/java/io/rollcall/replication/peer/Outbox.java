@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.replication.wire.RecordName;
@@ -39,10 +40,10 @@ public final class Outbox {
 
     private final int bound;
     /** The waiting writes by position: the sequence number of the first waiting write of the key. */
-    private final TreeMap<Long, OutboxWrite> waiting = new TreeMap<>();
+    private final TreeMap<Long, Write> waiting = new TreeMap<>();
 
     private final Map<RecordName, Long> places = new HashMap<>();
-    private TreeMap<Long, OutboxWrite> inFlight = new TreeMap<>();
+    private TreeMap<Long, Write> inFlight = new TreeMap<>();
     private Set<InstanceKey> inFull = new HashSet<>();
     private OutboxItem.@Nullable Summary summary;
     private long summarySeq;
@@ -75,7 +76,7 @@ public final class Outbox {
         DROPPED
     }
 
-    Offered offer(OutboxWrite write) {
+    Offered offer(Write write) {
         NodeId by = write.record().dot().writer();
         long seq = write.record().dot().seq();
         if (!by.equals(writer) || seq != offered + 1) {
@@ -99,7 +100,7 @@ public final class Outbox {
     }
 
     /** Puts a write at the position where its key already waits, otherwise at {@code seq}. */
-    private boolean place(long seq, OutboxWrite write) {
+    private boolean place(long seq, Write write) {
         RecordName name = RecordName.of(write.record());
         Long taken = places.get(name);
         if (taken == null) {
@@ -107,10 +108,10 @@ public final class Outbox {
             places.put(name, seq);
             return true;
         }
-        OutboxWrite older = waiting.get(taken);
+        Write older = waiting.get(taken);
         boolean known = write.sameContent() && older != null && older.sameContent();
         long acceptedAt = older == null ? write.acceptedAt() : older.acceptedAt();
-        waiting.put(taken, new OutboxWrite(write.record(), known, acceptedAt));
+        waiting.put(taken, new Write(write.record(), known, acceptedAt));
         return false;
     }
 
@@ -149,21 +150,23 @@ public final class Outbox {
      *
      * @param merged this node's last write that the peer has merged, according to its last summary
      */
-    Backlog backlog(long merged, long now) {
+    ClusterView.Backlog backlog(long merged, long now) {
         if (merged >= lostUpTo) {
             lostUpTo = 0;
         }
         if (lostUpTo > 0) {
-            return new Backlog(offered - merged, Duration.ofNanos(now - lostSince));
+            return new ClusterView.Backlog(offered - merged, Duration.ofNanos(now - lostSince));
         }
-        return queued() == 0 ? Backlog.NONE : new Backlog(offered - sent, Duration.ofNanos(now - oldest()));
+        return queued() == 0
+                ? ClusterView.Backlog.NONE
+                : new ClusterView.Backlog(offered - sent, Duration.ofNanos(now - oldest()));
     }
 
     PeerRequest.Batch take() {
         int bytes = 0;
-        for (Iterator<Map.Entry<Long, OutboxWrite>> next = waiting.entrySet().iterator();
+        for (Iterator<Map.Entry<Long, Write>> next = waiting.entrySet().iterator();
                 next.hasNext() && inFlight.size() < MOST_WRITES && bytes < MOST_BYTES; ) {
-            Map.Entry<Long, OutboxWrite> each = next.next();
+            Map.Entry<Long, Write> each = next.next();
             bytes += size(each.getValue());
             inFlight.put(each.getKey(), each.getValue());
             places.remove(RecordName.of(each.getValue().record()));
@@ -174,7 +177,7 @@ public final class Outbox {
         return batch();
     }
 
-    private static int size(OutboxWrite write) {
+    private static int size(Write write) {
         EncodedInstance stated = write.record() instanceof InstanceRecord instance ? instance.encoded() : null;
         int bytes = stated == null ? 0 : stated.members().length;
         return WRITE_OVERHEAD + (write.sameContent() ? bytes / HASHED_FACTOR : bytes);
@@ -195,7 +198,7 @@ public final class Outbox {
         return new PeerRequest.Batch(items);
     }
 
-    private OutboxItem.Write onTheWire(OutboxWrite write) {
+    private OutboxItem.Write onTheWire(Write write) {
         return write.sameContent() && write.record() instanceof InstanceRecord record && !inFull.contains(record.key())
                 ? new OutboxItem.Write.ByHash(record.key(), record.version(), record.dot())
                 : new OutboxItem.Write.Whole(write.record());
@@ -205,7 +208,7 @@ public final class Outbox {
     PeerRequest.@Nullable Batch again(Collection<InstanceKey> unknownContents) {
         Set<InstanceKey> asked = new HashSet<>(unknownContents);
         boolean more = false;
-        for (OutboxWrite write : inFlight.values()) {
+        for (Write write : inFlight.values()) {
             more |= asked.contains(write.record().key())
                     && inFull.add(write.record().key());
         }
@@ -229,19 +232,17 @@ public final class Outbox {
     /** Puts the batch back: it may not have arrived. Returns for how many nanoseconds the peer has taken nothing. */
     long failed(long now) {
         stuckSince = stuckSince == 0 ? now : stuckSince;
-        TreeMap<Long, OutboxWrite> back = inFlight;
+        TreeMap<Long, Write> back = inFlight;
         land();
         summary = null;
         back.forEach((seq, write) -> {
             RecordName name = RecordName.of(write.record());
             Long newer = places.remove(name);
-            OutboxWrite then = newer == null ? write : waiting.remove(newer);
+            Write then = newer == null ? write : waiting.remove(newer);
             boolean known = newer == null || (then != null && then.sameContent() && write.sameContent());
             waiting.put(
                     seq,
-                    then == null
-                            ? write
-                            : new OutboxWrite(then.record(), known && then.sameContent(), write.acceptedAt()));
+                    then == null ? write : new Write(then.record(), known && then.sameContent(), write.acceptedAt()));
             places.put(name, seq);
         });
         return now - stuckSince;
@@ -277,4 +278,12 @@ public final class Outbox {
         sending = offered;
         return held;
     }
+
+    /**
+     * An own write in the outbox of a peer.
+     *
+     * @param sameContent see {@code OwnWrite}
+     * @param acceptedAt when this node accepted it, or an older write of its key that it replaced, in the loop's nanoseconds
+     */
+    record Write(RegistryRecord record, boolean sameContent, long acceptedAt) {}
 }

@@ -4,7 +4,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.state.OwnWrite;
+import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.OutboxItem;
@@ -27,7 +27,7 @@ public final class WriteSender {
     private final PeerLinks links;
     private final Loop loop;
     private final Duration outboxAwayAfter;
-    private final ConcurrentLinkedQueue<OutboxWrite> written = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Outbox.Write> written = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile LongConsumer acknowledged = nanos -> {};
 
@@ -44,8 +44,8 @@ public final class WriteSender {
     }
 
     /** Queues a write. Called in the order of the writes, by any thread. */
-    public void offer(OwnWrite write) {
-        written.add(new OutboxWrite(write.record(), write.sameContent(), loop.nanos()));
+    public void offer(RecordWriter.OwnWrite write) {
+        written.add(new Outbox.Write(write.record(), write.sameContent(), loop.nanos()));
         if (scheduled.compareAndSet(false, true)) {
             loop.execute(() -> {
                 scheduled.set(false);
@@ -61,7 +61,7 @@ public final class WriteSender {
 
     private void fillLanes() {
         List<PeerLink> peers = links.matching(PeerLink::isPeer);
-        for (OutboxWrite write = written.poll(); write != null; write = written.poll()) {
+        for (Outbox.Write write = written.poll(); write != null; write = written.poll()) {
             for (PeerLink link : peers) {
                 switch (link.outbox.offer(write)) {
                     case QUEUED -> {}

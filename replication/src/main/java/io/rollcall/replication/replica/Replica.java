@@ -26,7 +26,6 @@ import io.rollcall.replication.replica.preservation.SelfPreservation;
 import io.rollcall.replication.replica.request.ClientChange;
 import io.rollcall.replication.replica.request.ClientChangeNotifier;
 import io.rollcall.replication.replica.request.ClientOperations;
-import io.rollcall.replication.replica.request.EurekaComparison;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.request.IgnoredAddresses;
 import io.rollcall.replication.replica.request.Notes;
@@ -344,7 +343,7 @@ public final class Replica {
      * Compares an instance from a Eureka server's answer with this replica. Such an answer may be half a minute old:
      * only newer content counts. Persistent keys are ignored.
      */
-    public EurekaComparison compare(RegisteredInstance theirs) {
+    public EurekaReconciliation.Result compare(RegisteredInstance theirs) {
         return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> eureka.compare(theirs));
     }
 
@@ -377,11 +376,6 @@ public final class Replica {
     /** Releases everything that self-preservation holds; the next tick removes or hides it. */
     public void releaseProtection() {
         lock.run(() -> preservation.release());
-    }
-
-    /** Releases the instances of one home that self-preservation protects from removal. */
-    public void releaseProtection(NodeId home) {
-        lock.run(() -> preservation.release(home));
     }
 
     /** The instances that stay listed although their leases have expired. Takes no lock. */

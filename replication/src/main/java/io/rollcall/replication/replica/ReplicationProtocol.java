@@ -6,14 +6,12 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
-import io.rollcall.replication.replica.cluster.BatchResult;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.preservation.ReplacementClaims;
 import io.rollcall.replication.replica.preservation.SelfPreservation;
 import io.rollcall.replication.replica.request.TakeoverRules;
-import io.rollcall.replication.replica.state.OwnWrite;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.SilentHomes;
@@ -80,7 +78,7 @@ public final class ReplicationProtocol {
     }
 
     /** Sets the listener for own writes, called in order before the operation returns. It must return quickly. */
-    public void onWrite(Consumer<OwnWrite> listener) {
+    public void onWrite(Consumer<RecordWriter.OwnWrite> listener) {
         lock.run(() -> writer.onWrite(listener));
     }
 
@@ -130,7 +128,7 @@ public final class ReplicationProtocol {
     }
 
     /** Merges a batch from a peer's outbox. */
-    public BatchResult receive(NodeId sender, PeerRequest.Batch batch) {
+    public PeerStreams.Received receive(NodeId sender, PeerRequest.Batch batch) {
         return lock.call(() -> streams.receive(sender, batch));
     }
 

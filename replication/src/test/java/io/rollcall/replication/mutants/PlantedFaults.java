@@ -128,8 +128,8 @@ final class PlantedFaults {
                                 "coalesced-late",
                                 "a newer write goes to the end, and the older one's place counts as sent",
                                 "Outbox.java",
-                                "waiting.put(taken, new OutboxWrite(write.record(), known, acceptedAt)); return false;",
-                                "waiting.remove(taken); waiting.put(seq, new OutboxWrite(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
+                                "waiting.put(taken, new Write(write.record(), known, acceptedAt)); return false;",
+                                "waiting.remove(taken); waiting.put(seq, new Write(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
                         .without("Outbox.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
                 Mutant.of(
                         "one-too-far",
@@ -141,8 +141,8 @@ final class PlantedFaults {
                         "failed-batch-forgotten",
                         "the writes of a lost batch are not sent again",
                         "Outbox.java",
-                        "TreeMap<Long, OutboxWrite> back = inFlight;",
-                        "TreeMap<Long, OutboxWrite> back = new TreeMap<>();"),
+                        "TreeMap<Long, Write> back = inFlight;",
+                        "TreeMap<Long, Write> back = new TreeMap<>();"),
                 Mutant.of(
                                 "batch-covers-queued-writes",
                                 "a batch claims to cover writes that are still queued",

@@ -36,13 +36,13 @@ class OutboxTest {
     }
 
     /** A write that was accepted as many seconds after the start as its number says. */
-    private static OutboxWrite write(long seq, String id) {
+    private static Outbox.Write write(long seq, String id) {
         InstanceKey key = new InstanceKey("ORDERS", id);
         OverrideRecord override = new OverrideRecord(key, InstanceStatus.DOWN, seq, new Dot(SELF, seq));
-        return new OutboxWrite(override, false, Duration.ofSeconds(seq).toNanos());
+        return new Outbox.Write(override, false, Duration.ofSeconds(seq).toNanos());
     }
 
-    private Backlog backlog(long merged, int second) {
+    private ClusterView.Backlog backlog(long merged, int second) {
         return outbox.backlog(merged, Duration.ofSeconds(second).toNanos());
     }
 
@@ -66,7 +66,7 @@ class OutboxTest {
             Instance large = Instances.up("ORDERS", "i" + seq).withMetadata(Map.of("a", "x".repeat(500_000)));
             EncodedInstance encoded = EncodedInstance.of(large);
             Version version = new Version(1, 1, false, 0, false, encoded.contentHash(), SELF);
-            outbox.offer(new OutboxWrite(
+            outbox.offer(new Outbox.Write(
                     new InstanceRecord(large.key(), version, encoded, null, new Dot(SELF, seq)), true, 0));
             keys.add(large.key());
         }
@@ -89,23 +89,23 @@ class OutboxTest {
 
     @Test
     void writes_belong_to_the_backlog_until_the_peer_takes_them() {
-        assertThat(backlog(0, 1)).isEqualTo(Backlog.NONE);
+        assertThat(backlog(0, 1)).isEqualTo(ClusterView.Backlog.NONE);
         outbox.offer(write(1, "first"));
         outbox.offer(write(2, "second"));
         outbox.take();
         outbox.offer(write(3, "third"));
         outbox.offer(write(4, "third"));
-        assertThat(backlog(0, 11)).isEqualTo(new Backlog(4, Duration.ofSeconds(10)));
+        assertThat(backlog(0, 11)).isEqualTo(new ClusterView.Backlog(4, Duration.ofSeconds(10)));
 
         outbox.arrived(accepted::add);
         assertThat(accepted)
                 .containsExactly(
                         Duration.ofSeconds(1).toNanos(), Duration.ofSeconds(2).toNanos());
-        assertThat(backlog(0, 11)).isEqualTo(new Backlog(2, Duration.ofSeconds(8)));
+        assertThat(backlog(0, 11)).isEqualTo(new ClusterView.Backlog(2, Duration.ofSeconds(8)));
 
         outbox.take();
         outbox.arrived(accepted::add);
-        assertThat(backlog(0, 11)).isEqualTo(Backlog.NONE);
+        assertThat(backlog(0, 11)).isEqualTo(ClusterView.Backlog.NONE);
     }
 
     @Test
@@ -115,12 +115,12 @@ class OutboxTest {
         }
         outbox.drop();
         assertThat(outbox.queued()).isZero();
-        assertThat(backlog(2, 11)).isEqualTo(new Backlog(3, Duration.ofSeconds(10)));
+        assertThat(backlog(2, 11)).isEqualTo(new ClusterView.Backlog(3, Duration.ofSeconds(10)));
 
         outbox.offer(write(6, "i6"));
         outbox.drop();
-        assertThat(backlog(5, 11)).isEqualTo(new Backlog(1, Duration.ofSeconds(10)));
-        assertThat(backlog(6, 11)).isEqualTo(Backlog.NONE);
+        assertThat(backlog(5, 11)).isEqualTo(new ClusterView.Backlog(1, Duration.ofSeconds(10)));
+        assertThat(backlog(6, 11)).isEqualTo(ClusterView.Backlog.NONE);
     }
 
     @Test
@@ -130,6 +130,6 @@ class OutboxTest {
         outbox.drop();
         outbox.summarize(new NodeId("a", 2), summary(1), 0);
 
-        assertThat(backlog(0, 11)).isEqualTo(Backlog.NONE);
+        assertThat(backlog(0, 11)).isEqualTo(ClusterView.Backlog.NONE);
     }
 }

@@ -11,7 +11,7 @@ import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
-import io.rollcall.replication.replica.cluster.BatchResult;
+import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -84,7 +84,7 @@ public final class TestNode {
         replica.protocol().merge(List.of(records));
     }
 
-    public BatchResult hear(NodeId peer, OutboxItem item) {
+    public PeerStreams.Received hear(NodeId peer, OutboxItem item) {
         return replica.protocol().receive(peer, new PeerRequest.Batch(List.of(item)));
     }
 

@@ -36,14 +36,14 @@ public record PeerStreams(
         Shortfall shortfall) {
     // Batches: pushes and summaries
 
-    public BatchResult receive(NodeId sender, PeerRequest.Batch batch) {
+    public Received receive(NodeId sender, PeerRequest.Batch batch) {
         if (sender.equals(state.table().self())) {
             return receiveOwn(batch);
         }
         List<InstanceKey> unknown = unknownContents(batch);
         if (!unknown.isEmpty()) {
             state.counters().count(ReplicationCounter.CONTENT_ASKED, unknown.size());
-            return new BatchResult(unknown, false, Vector.EMPTY);
+            return new Received(unknown, false, Vector.EMPTY);
         }
         boolean gap = false;
         Vector progress = Vector.EMPTY;
@@ -57,17 +57,17 @@ public record PeerStreams(
                 gap |= lacking(progress).of(sender) > 0;
             }
         }
-        return new BatchResult(List.of(), gap, lacking(progress));
+        return new Received(List.of(), gap, lacking(progress));
     }
 
     /** This node is in its own list of peers, or a copy of its process is running and continues the same numbers. */
-    private BatchResult receiveOwn(PeerRequest.Batch batch) {
+    private Received receiveOwn(PeerRequest.Batch batch) {
         for (OutboxItem item : batch.items()) {
             if (item instanceof OutboxItem.Push push) {
                 identity.reported(state.table().self(), push.toSeq(), 0);
             }
         }
-        return new BatchResult(List.of(), false, Vector.EMPTY);
+        return new Received(List.of(), false, Vector.EMPTY);
     }
 
     public Vector lacking(Vector progress) {
@@ -224,6 +224,19 @@ public record PeerStreams(
             if (shortfall.fits(record)) {
                 merger.merge(record);
             }
+        }
+    }
+
+    /**
+     * The result of a received batch.
+     *
+     * @param unknownContents instances whose content the sender must send in full; if there are any, nothing was merged
+     * @param gap whether writes of the sender's own were lost
+     * @param lacking writes of other nodes that the sender has and this node lacks; they may still arrive
+     */
+    public record Received(List<InstanceKey> unknownContents, boolean gap, Vector lacking) {
+        public Received {
+            unknownContents = List.copyOf(unknownContents);
         }
     }
 }

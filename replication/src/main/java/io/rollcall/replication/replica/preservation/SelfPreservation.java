@@ -92,14 +92,6 @@ public final class SelfPreservation {
         silentHomes.release();
     }
 
-    public void release(NodeId home) {
-        if (home.equals(table.self())) {
-            evictor.release();
-        } else {
-            released.add(home);
-        }
-    }
-
     public Protection report() {
         return evictor.protection().and(silentHomes.report());
     }

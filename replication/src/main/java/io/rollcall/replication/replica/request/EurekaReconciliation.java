@@ -43,24 +43,36 @@ public record EurekaReconciliation(
         return true;
     }
 
-    public EurekaComparison compare(RegisteredInstance theirs) {
+    public Result compare(RegisteredInstance theirs) {
         InstanceKey key = theirs.key();
         if (state.persistent().isPersistent(key)) {
-            return EurekaComparison.AGREED;
+            return Result.AGREED;
         }
         InstanceRecord record = state.table().instance(key);
         long dirty = theirs.instance().lastDirtyTimestamp();
         if (record == null || DirtyCheck.of(dirty, record.version().dirty()) == DirtyCheck.NEWER_404) {
-            return EurekaComparison.LACKED_HERE;
+            return Result.LACKED_HERE;
         }
         if (!record.isLive()) {
-            return record.version().cancelled() ? EurekaComparison.CANCELLED_HERE : EurekaComparison.AGREED;
+            return record.version().cancelled() ? Result.CANCELLED_HERE : Result.AGREED;
         }
         LiveInstance held = state.live().get(key);
         boolean same = held != null
                 && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
                 && held.status() == theirs.instance().status()
                 && held.overriddenStatus() == theirs.registration().overriddenStatus();
-        return same ? EurekaComparison.AGREED : EurekaComparison.OTHER_HERE;
+        return same ? Result.AGREED : Result.OTHER_HERE;
+    }
+
+    /** The result of comparing an instance of a Eureka server with the replica. */
+    public enum Result {
+        /** The replica has no record of it, or an older one. */
+        LACKED_HERE,
+        /** Its client cancelled it here. */
+        CANCELLED_HERE,
+        /** It is live here with another status or a later timestamp. */
+        OTHER_HERE,
+        /** No action is needed. */
+        AGREED
     }
 }

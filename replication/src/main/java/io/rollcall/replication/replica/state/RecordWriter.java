@@ -185,4 +185,7 @@ public final class RecordWriter {
         publisher.stored(record);
         listener.accept(new OwnWrite(record, sameContent));
     }
+
+    /** An own write. {@code sameContent}: it replaced a live record with the same content, which other nodes have. */
+    public record OwnWrite(RegistryRecord record, boolean sameContent) {}
 }

@@ -34,7 +34,7 @@ class PeerMessagesTest {
 
     private final TestNode node = new TestNode();
 
-    private BatchResult hear(OutboxItem item) {
+    private PeerStreams.Received hear(OutboxItem item) {
         return node.hear(PEER, item);
     }
 
@@ -63,7 +63,7 @@ class PeerMessagesTest {
         long hash = EncodedInstance.of(up("i")).contentHash();
         InstanceRecord evicted = buried("i", version(PEER, 0, true, 0), TombstoneReason.EVICT, new Dot(PEER, 2));
         Write named = new Write.ByHash(key("i"), version(THIRD, 1, false, hash), new Dot(PEER, 3));
-        BatchResult received = hear(push(2, new Write.Whole(evicted), named));
+        PeerStreams.Received received = hear(push(2, new Write.Whole(evicted), named));
 
         assertThat(received.gap()).isTrue();
         assertThat(node.replica.protocol().vector().of(PEER)).isOne();
@@ -102,7 +102,7 @@ class PeerMessagesTest {
     void a_content_that_is_here_need_not_be_sent() {
         node.register(saying(up("i"), "hello"));
         long hash = node.shown("i").encoded().contentHash();
-        BatchResult received =
+        PeerStreams.Received received =
                 hear(push(1, new Write.ByHash(key("i"), version(PEER, 7, false, hash), new Dot(PEER, 1))));
         assertThat(received.unknownContents()).isEmpty();
         assertThat(received.gap()).isFalse();

@@ -175,7 +175,7 @@ class NoteTest {
 
     @Test
     void what_a_eureka_server_has_of_a_key_that_is_kept_elsewhere_is_no_news() {
-        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaComparison.AGREED);
-        assertThat(node.replica.compare(registered(up("other")))).isEqualTo(EurekaComparison.LACKED_HERE);
+        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
+        assertThat(node.replica.compare(registered(up("other")))).isEqualTo(EurekaReconciliation.Result.LACKED_HERE);
     }
 }

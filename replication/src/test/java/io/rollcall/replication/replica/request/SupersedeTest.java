@@ -89,7 +89,7 @@ class SupersedeTest {
         node.replica.onClientChange(words::add);
         node.replica.supersede(key("a"));
         assertThat(words).isEmpty();
-        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaComparison.AGREED);
+        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
     }
 
     @Test

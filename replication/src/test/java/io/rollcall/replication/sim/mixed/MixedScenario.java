@@ -68,7 +68,7 @@ final class MixedScenario {
     private record Missing(InstanceKey key, Site at) {}
 
     /** The result of a run. */
-    record Report(boolean gaps, long events, long items, Map<String, Long> counters) {}
+    record Report(long items, Map<String, Long> counters) {}
 
     private MixedScenario(long seed, Trace trace) {
         kernel.limit(MOST_EVENTS);
@@ -119,7 +119,7 @@ final class MixedScenario {
         requireNoCircles(mixed.items() - before);
         requireSame();
         ours.forEach(site -> count(site.machine().life()));
-        return new Report(gaps, kernel.handled(), mixed.items(), counters);
+        return new Report(mixed.items(), counters);
     }
 
     private void count(@Nullable NodeLife life) {

@@ -57,7 +57,7 @@ final class Scenario {
      *
      * @param counters the counters of all nodes and all their runs, added up
      */
-    record Report(Plan plan, long events, long requests, int writes, double seconds, Map<String, Long> counters) {}
+    record Report(Plan plan, long events, double seconds, Map<String, Long> counters) {}
 
     private Scenario(long seed, Bias bias, Trace trace) {
         kernel.limit(MOST_EVENTS);
@@ -141,7 +141,7 @@ final class Scenario {
             throw broken;
         }
         referee.lives().forEach(life -> add(life.replica().counters().byLabel()));
-        return new Report(plan, kernel.handled(), traffic.requests(), log.size(), kernel.now() / 1e9, counters);
+        return new Report(plan, kernel.handled(), kernel.now() / 1e9, counters);
     }
 
     private void add(Map<String, Long> fired) {

@@ -47,7 +47,7 @@ public final class Seeds {
      * @param counters the counters of all runs, added up
      * @param failure the lowest seed that broke a rule, among those that were run
      */
-    record Outcome(long runs, long events, long requests, Map<String, Long> counters, Optional<Failure> failure) {}
+    record Outcome(long runs, Map<String, Long> counters, Optional<Failure> failure) {}
 
     static String replay(long seed) {
         return "mvn -pl replication -am test -Dtest=SimulatorTest -Dseeds=1" + " -Dseed=" + seed;
@@ -57,8 +57,6 @@ public final class Seeds {
     static Outcome run(long first, int count) {
         AtomicReference<Failure> failure = new AtomicReference<>();
         AtomicLong runs = new AtomicLong();
-        AtomicLong events = new AtomicLong();
-        AtomicLong requests = new AtomicLong();
         int workers = Math.min(count, Runtime.getRuntime().availableProcessors());
         AtomicLong next = new AtomicLong(first);
         List<Map<String, Long>> counters = IntStream.range(0, workers)
@@ -73,8 +71,6 @@ public final class Seeds {
                             requireLongEnough(seed, report);
                             report.counters().forEach((name, times) -> mine.merge(name, times, Long::sum));
                             runs.incrementAndGet();
-                            events.addAndGet(report.events());
-                            requests.addAndGet(report.requests());
                         } catch (RuleBroken broken) {
                             Failure mineToo = new Failure(seed, broken);
                             failure.accumulateAndGet(
@@ -86,7 +82,7 @@ public final class Seeds {
                 .toList();
         Map<String, Long> all = new TreeMap<>();
         counters.forEach(each -> each.forEach((name, times) -> all.merge(name, times, Long::sum)));
-        return new Outcome(runs.get(), events.get(), requests.get(), all, Optional.ofNullable(failure.get()));
+        return new Outcome(runs.get(), all, Optional.ofNullable(failure.get()));
     }
 
     private static void requireLongEnough(long seed, Scenario.Report report) {

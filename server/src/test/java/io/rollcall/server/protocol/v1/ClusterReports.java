@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.replication.peer.Backlog;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
 import io.rollcall.replication.peer.ClusterView.Peer;
@@ -39,7 +38,7 @@ public final class ClusterReports {
                 link,
                 detail,
                 known ? 2 : 0,
-                new Backlog(known ? 2 : 0, Duration.ZERO),
+                new ClusterView.Backlog(known ? 2 : 0, Duration.ZERO),
                 known ? Optional.of(Duration.ofSeconds(3)) : Optional.empty(),
                 known ? "equal" : "",
                 Map.of("summary", new Traffic(100, 4_000, 800, 1)));

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.distro.DistroProtocol;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.cluster.BatchResult;
-import io.rollcall.replication.replica.state.OwnWrite;
+import io.rollcall.replication.replica.cluster.PeerStreams;
+import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -33,7 +33,7 @@ final class WatchMesh implements AutoCloseable {
     final List<LocalNode> nodes = new ArrayList<>();
     final VirtualTime time = new VirtualTime();
     final MemoryStore store = new MemoryStore("mesh", time);
-    private final List<ConcurrentLinkedQueue<OwnWrite>> written = new ArrayList<>();
+    private final List<ConcurrentLinkedQueue<RecordWriter.OwnWrite>> written = new ArrayList<>();
     private final Set<Integer> cut = new HashSet<>();
     private Runnable eachSecond = () -> {};
 
@@ -51,7 +51,7 @@ final class WatchMesh implements AutoCloseable {
                 .store(store)
                 .peers(new HandMadePeers((told, whenAll) -> whenAll.accept(watching(index, told))))
                 .start();
-        ConcurrentLinkedQueue<OwnWrite> queue = new ConcurrentLinkedQueue<>();
+        ConcurrentLinkedQueue<RecordWriter.OwnWrite> queue = new ConcurrentLinkedQueue<>();
         written.set(index, queue);
         node.replica.protocol().onWrite(queue::add);
         return node;
@@ -142,7 +142,7 @@ final class WatchMesh implements AutoCloseable {
 
     private void receive(int to, Replica sender, List<OutboxItem> items) {
         Replica receiver = nodes.get(to).replica;
-        BatchResult received = receiver.protocol().receive(sender.self(), new PeerRequest.Batch(items));
+        PeerStreams.Received received = receiver.protocol().receive(sender.self(), new PeerRequest.Batch(items));
         if (received.gap() || !received.lacking().reached().isEmpty()) {
             pull(receiver, sender);
         }
@@ -157,7 +157,7 @@ final class WatchMesh implements AutoCloseable {
                 List<OutboxItem.Write> writes = new ArrayList<>();
                 long first = 0;
                 long last = 0;
-                for (OwnWrite next = written.get(from).poll();
+                for (RecordWriter.OwnWrite next = written.get(from).poll();
                         next != null;
                         next = written.get(from).poll()) {
                     writes.add(new OutboxItem.Write.Whole(next.record()));

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param alias differs from that of the identity before, so that a running handshake gets the key that it began with
  * @param chain the certificate of the key, then those that lead up to the authority
  */
-record Identity(String alias, List<X509Certificate> chain, X509ExtendedKeyManager keys) {
+record KeyAndChain(String alias, List<X509Certificate> chain, X509ExtendedKeyManager keys) {
     private static final char[] NO_PASSWORD = {};
 
     /** @throws UnusableFileException unless one of the certificates belongs to the key */
-    static Identity of(String alias, PrivateKey key, List<X509Certificate> certificates, Path keyFile, Path file)
+    static KeyAndChain of(String alias, PrivateKey key, List<X509Certificate> certificates, Path keyFile, Path file)
             throws UnusableFileException {
         try {
             List<X509Certificate> chain = new ArrayList<>();
@@ -45,7 +45,7 @@ record Identity(String alias, List<X509Certificate> chain, X509ExtendedKeyManage
             store.setKeyEntry(alias, key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
             factory.init(store, NO_PASSWORD);
-            return new Identity(alias, List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
+            return new KeyAndChain(alias, List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
         } catch (UnusableFileException apart) {
             throw apart;
         } catch (GeneralSecurityException | IOException unusable) {

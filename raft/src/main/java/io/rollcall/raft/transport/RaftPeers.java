@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 
 /** Converts between members and the engine's peers, and finds peers by their id. */
-public final class Peers {
-    private Peers() {}
+public final class RaftPeers {
+    private RaftPeers() {}
 
     public static RaftPeer of(Member member) {
         return RaftPeer.newBuilder()
@@ -21,7 +21,7 @@ public final class Peers {
     public static List<RaftPeer> of(RaftSettings settings) {
         return settings.members().isEmpty()
                 ? List.of(RaftPeer.newBuilder().setId(settings.self()).build())
-                : settings.members().stream().map(Peers::of).toList();
+                : settings.members().stream().map(RaftPeers::of).toList();
     }
 
     /** Throws IllegalArgumentException if the peer has no address: it is a node without other members. */

@@ -1,9 +1,6 @@
-package io.rollcall.benchmarks.cluster;
+package io.rollcall.benchmarks;
 
-import io.rollcall.benchmarks.Disk;
-import io.rollcall.benchmarks.Figures;
-import io.rollcall.benchmarks.Pace;
-import io.rollcall.benchmarks.Server;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
@@ -20,8 +17,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
 
 /** Rollcall nodes on free ports of the loopback address. Waiting for all of them takes a minute at most. */
 public final class Cluster implements AutoCloseable {
@@ -33,7 +32,6 @@ public final class Cluster implements AutoCloseable {
 
     /** The connections between nodes. */
     public enum Links {
-        NONE,
         DIRECT,
         /** A {@link TcpProxy} for each direction counts all bytes. */
         COUNTED
@@ -57,7 +55,7 @@ public final class Cluster implements AutoCloseable {
     /**
      * Creates a cluster without running nodes.
      *
-     * @param flags JVM flags of each node; {@code {node}} stands for its name
+     * @param flags JVM flags of each node
      */
     public Cluster(
             Path jar,
@@ -87,7 +85,7 @@ public final class Cluster implements AutoCloseable {
     /** Starts the process of a node without waiting for it. */
     public Server launch(String name) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("--name", name));
-        if (links != Links.NONE && names.size() > 1) {
+        if (names.size() > 1) {
             String peers = names.stream()
                     .filter(other -> !other.equals(name))
                     .map(other -> "http://127.0.0.1:" + address(name, other))
@@ -99,7 +97,7 @@ public final class Cluster implements AutoCloseable {
                 "node " + name,
                 port(name),
                 jar,
-                flags.stream().map(flag -> flag.replace("{node}", name)).toList(),
+                flags,
                 ProcessBuilder.Redirect.appendTo(log(name).toFile()),
                 arguments);
         nodes.put(name, node);
@@ -128,24 +126,46 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Waits until each node is ready and connected to all running nodes. */
-    public void awaitMet() throws IOException {
-        int peers = links == Links.NONE ? 0 : nodes.size() - 1;
+    private void awaitMet() throws IOException {
         awaitAll(
                 "to meet the others",
-                status -> status.ready()
-                        && status.links().stream().filter("UP"::equals).count() >= peers);
+                report -> report.path("ready").asBoolean()
+                        && sum(report, "peers", peer -> isUp(peer) ? 1 : 0) >= nodes.size() - 1);
     }
 
     /** Waits until every running node shows this number of instances and no write is queued. */
     public void awaitShown(long instances) throws IOException {
         awaitAll(
                 "to show " + instances + " instances",
-                status -> status.shown() == instances && status.waiting() == 0 && status.behind() == 0);
+                report -> sum(
+                                        report,
+                                        "nodes",
+                                        node -> node.path("homes").asLong()
+                                                - node.path("hidden").asLong())
+                                == instances
+                        && sum(report, "nodes", node -> node.path("behind").asLong()) == 0
+                        && sum(
+                                        report,
+                                        "peers",
+                                        peer -> isUp(peer) ? peer.path("queued").asLong() : 0)
+                                == 0);
     }
 
-    private void awaitAll(String what, Predicate<ClusterStatus> condition) throws IOException {
+    private static boolean isUp(JsonNode peer) {
+        return peer.path("link").asText().equals("UP");
+    }
+
+    private static long sum(JsonNode report, String list, ToLongFunction<JsonNode> figure) {
+        return StreamSupport.stream(report.path(list).spliterator(), false)
+                .mapToLong(figure)
+                .sum();
+    }
+
+    private void awaitAll(String what, Predicate<JsonNode> condition) throws IOException {
         for (Server node : nodes.values()) {
-            await(node.name() + " " + what, () -> condition.test(ClusterStatus.of(node)));
+            await(
+                    node.name() + " " + what,
+                    () -> condition.test(node.read("/api/v1/cluster").json()));
         }
     }
 
@@ -168,29 +188,9 @@ public final class Cluster implements AutoCloseable {
         nodes.remove(name);
     }
 
-    /** Stops a node gracefully. Its flight recording, if there is one, is written first, because the end may be early. */
-    void stop(String name) {
-        Server node = node(name);
-        if (flags.stream().anyMatch(flag -> flag.startsWith("-XX:StartFlightRecording"))) {
-            node.usage().jcmd("JFR.stop", "name=1");
-        }
-        node.close();
-        nodes.remove(name);
-    }
-
-    /** Bytes sent from one node to another so far, in requests and answers. */
-    long carried(String from, String to) {
-        return wire(from, to).bytes(TcpProxy.Way.THERE) + wire(to, from).bytes(TcpProxy.Way.BACK);
-    }
-
     /** Bytes sent between all nodes so far. */
     public long carried() {
         return wires.values().stream().mapToLong(TcpProxy::bytes).sum();
-    }
-
-    private TcpProxy wire(String from, String to) {
-        return Objects.requireNonNull(
-                wires.get(from + to), () -> "bytes between " + from + " and " + to + " are not counted");
     }
 
     /** Says how often the log of a node reports a pause. With many, the figures describe the machine, not the node. */
@@ -209,9 +209,9 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (String name : List.copyOf(nodes.keySet())) {
+        for (String name : nodes.keySet()) {
             reportStandstills(name);
-            stop(name);
+            node(name).close();
         }
         wires.values().forEach(TcpProxy::close);
         Disk.remove(directory);

@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sessions of the proposers, in the order of their last batch. They are the same on every member, because only the log
+ * ProposerSessions of the proposers, in the order of their last batch. They are the same on every member, because only the log
  * changes them. Guarded by the lock of the {@link EntryTable}.
  */
-final class Sessions {
+final class ProposerSessions {
     /** Maximum number of sessions. Each start of a member makes a new one. */
     static final int MAX = 256;
 
-    private final Map<Long, Session> byProposer = new LinkedHashMap<>();
+    private final Map<Long, ProposerSession> byProposer = new LinkedHashMap<>();
 
     /** Results of a batch that was applied already, or none if its proposer no longer waits for them. */
     Optional<List<ProposeResult>> before(BatchId id) {
-        Session session = byProposer.get(id.proposer());
+        ProposerSession session = byProposer.get(id.proposer());
         if (session == null || id.number() > session.last().number()) {
             return Optional.empty();
         }
@@ -30,21 +30,21 @@ final class Sessions {
         }
         // Removed first, so that the session moves to the end of the order.
         byProposer.remove(id.proposer());
-        byProposer.put(id.proposer(), new Session(id, results));
+        byProposer.put(id.proposer(), new ProposerSession(id, results));
         if (byProposer.size() > MAX) {
             byProposer.remove(byProposer.keySet().iterator().next());
         }
     }
 
     List<BatchId> lastBatches() {
-        return byProposer.values().stream().map(Session::last).toList();
+        return byProposer.values().stream().map(ProposerSession::last).toList();
     }
 
-    List<Session> copy() {
+    List<ProposerSession> copy() {
         return List.copyOf(byProposer.values());
     }
 
-    void replace(List<Session> sessions) {
+    void replace(List<ProposerSession> sessions) {
         byProposer.clear();
         sessions.forEach(session -> byProposer.put(session.last().proposer(), session));
     }
