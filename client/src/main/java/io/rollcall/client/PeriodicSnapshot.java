@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Loads the {@link DiskSnapshot} at the start, and writes it periodically and at the end. Confined to the loop. */
-public final class PeriodicSnapshot {
+final class PeriodicSnapshot {
     private static final Logger log = LoggerFactory.getLogger(PeriodicSnapshot.class);
 
     /** Time between two writes, and so the most that a start without servers can lose. */
-    public static final Duration INTERVAL = Duration.ofSeconds(60);
+    static final Duration INTERVAL = Duration.ofSeconds(60);
 
     private final DiskSnapshot disk;
     private final RegistryCache cache;

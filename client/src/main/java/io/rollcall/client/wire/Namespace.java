@@ -30,7 +30,7 @@ public record Namespace(String name) implements Comparable<Namespace> {
         name = name.toLowerCase(Locale.ROOT);
     }
 
-    /** Explains the rules to somebody who wrote an invalid name. */
+    /** The rules for a name, for error messages. */
     public static String whyNoName(String text) {
         return "'" + Excerpt.of(text) + "' is not a namespace: use 1 to " + MAX_LENGTH
                 + " letters, digits, dashes and underscores";

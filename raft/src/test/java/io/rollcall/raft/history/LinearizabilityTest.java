@@ -1,16 +1,17 @@
 package io.rollcall.raft.history;
 
-import org.junit.jupiter.api.Tag;
 import static io.rollcall.raft.history.Operation.lostWrite;
 import static io.rollcall.raft.history.Operation.read;
 import static io.rollcall.raft.history.Operation.write;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rollcall.raft.history.Operation.Kind;
 import io.rollcall.raft.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker accepts correct histories and finds planted errors. */
@@ -121,9 +122,9 @@ class LinearizabilityTest {
     }
 
     @Test
-@Tag("system")
-void planted_stale_reads_in_long_histories_are_noticed() {
-for (int seed = 0; seed < 5 * Integer.getInteger("repeat", 1); seed++) {
+    @Tag("system")
+    void planted_stale_reads_in_long_histories_are_noticed() {
+        for (int seed = 0; seed < 5 * Integer.getInteger("repeat", 1); seed++) {
             Random random = new Random(seed);
             List<Operation> history = rightHistory(random, 1_000);
             assertThat(Linearizability.holds(history)).as("seed %s", seed).isTrue();

@@ -1,14 +1,10 @@
-package io.rollcall.client.internal.directory;
+package io.rollcall.client;
 
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.ClientRig;
-import io.rollcall.client.ClientSettings;
-import io.rollcall.client.Freshness;
-import io.rollcall.client.PeriodicSnapshot;
-import io.rollcall.client.RegistryReply;
+import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.Instance;
