@@ -1,54 +1,41 @@
 package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides at each tick which leases end.
+ * Decides at each tick which leases end. Each namespace has its own {@link NamespaceEvictor}, so that the instances that
+ * die in one neither start nor prevent self-preservation in another.
  *
- * <p>Self-preservation: if more than {@code SHARE} of this node's leases would end within {@code WINDOW}, no lease
- * ends. A failed network is then more likely than the death of all these instances, and a stale entry does less harm
- * than a missing one. Up to {@code ALWAYS} leases may always end, so that self-preservation cannot block a small
- * fleet. When the number falls below the limit again, the remaining overdue leases get the time of one more renewal,
- * because clients reconnect one after another.
- *
- * <p>Guarded by the {@link io.rollcall.replication.replica.Replica}'s lock; any thread may call {@link #protection()}.
+ * <p>Guarded by the {@link io.rollcall.replication.replica.Replica}'s lock; any thread may ask for the protection.
  */
 public final class Evictor {
-    private static final double SHARE = 0.15;
-    private static final int ALWAYS = 5;
-
-    private static final Duration WINDOW = Duration.ofSeconds(60);
 
     /** Above this number of leases, missed renewals are counted once per {@link #PAUSE} instead of at each tick. */
     private static final int MANY = 10_000;
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final String KEPT_REASON = "self-preservation.longest-hold has removed others; these stay until that"
-            + " time is over for them and their application has an instance that renews";
-
     private final LeaseBook book;
     private final boolean selfPreservation;
     private final Predicate<Lease> isClientWaiting;
-    private final List<Lease> overdue = new ArrayList<>();
-    /** Expired leases whose clients are waiting for an answer from another node. */
-    private final List<Lease> waiting = new ArrayList<>();
 
-    /** Overdue leases that stay although they are few, see {@link #keepRemaining}. */
-    private final Set<Lease> kept = new HashSet<>();
+    /** The namespaces with expired or recently evicted leases. */
+    private final TreeMap<Namespace, NamespaceEvictor> namespaces = new TreeMap<>();
 
-    private final ArrayDeque<Long> evictedAt = new ArrayDeque<>();
-    private boolean released;
     private long lastLook;
-    private long lastTooMany;
-    private volatile Protection protection = Protection.NONE;
+    private volatile SortedMap<Namespace, Protection> active = new TreeMap<>();
+    private volatile Protection all = Protection.NONE;
 
     /** {@code isClientWaiting} finds leases that must not end, because their clients wait for a silent node. */
     public Evictor(LeaseBook book, boolean selfPreservation, Predicate<Lease> isClientWaiting) {
@@ -57,63 +44,79 @@ public final class Evictor {
         this.isClientWaiting = isClientWaiting;
     }
 
+    /** Whether {@code going} of {@code vouched} leases are too many to end within a minute. */
+    public static boolean isTooMany(int going, int vouched) {
+        return NamespaceEvictor.isTooMany(going, vouched);
+    }
+
     /** Ends the expired leases, unless there are too many, and returns their instances. */
     public List<InstanceKey> tick(long now, long wallMillis) {
-        if (book.size() > MANY && !released && now - lastLook < PAUSE.toNanos()) {
+        if (book.size() > MANY
+                && now - lastLook < PAUSE.toNanos()
+                && namespaces.values().stream().noneMatch(NamespaceEvictor::isReleased)) {
             return List.of();
         }
-        overdue.addAll(waiting);
-        waiting.clear();
-        forgetRevived(now);
-        overdue.addAll(book.takeDue(now));
-        overdue.removeIf(lease -> isClientWaiting.test(lease) && waiting.add(lease));
-        while (!evictedAt.isEmpty() && evictedAt.peek() < now - WINDOW.toNanos()) {
-            evictedAt.remove();
+        namespaces.values().forEach(each -> each.begin(now));
+        for (Lease due : book.takeDue(now)) {
+            namespaces
+                    .computeIfAbsent(Namespace.of(due.key()), first -> new NamespaceEvictor(book, selfPreservation))
+                    .add(due);
         }
-        if (overdue.isEmpty()) {
-            protection = Protection.NONE;
-            released = false;
-            return List.of();
-        }
-        lastLook = now;
-        int vouched = book.size() + evictedAt.size();
-        int going = overdue.size() + evictedAt.size() + book.missingRenewals(now, WINDOW);
-        if (selfPreservation && !released) {
-            boolean tooMany = isTooMany(going, vouched);
-            lastTooMany = tooMany ? now : lastTooMany;
-            if (tooMany || mayStillReturn(now)) {
-                hold(reason(going, vouched), wallMillis);
-                return List.of();
-            }
-        }
-        List<InstanceKey> evicted = evict(now);
-        hold(KEPT_REASON, wallMillis);
+        namespaces.values().forEach(each -> each.setAside(isClientWaiting));
+        boolean isAnyOverdue = namespaces.values().stream().anyMatch(NamespaceEvictor::hasOverdue);
+        lastLook = isAnyOverdue ? now : lastLook;
+        Map<Namespace, Integer> missing = isAnyOverdue ? book.missingRenewals(now, NamespaceEvictor.WINDOW) : Map.of();
+        List<InstanceKey> evicted = new ArrayList<>();
+        namespaces.forEach((namespace, each) ->
+                evicted.addAll(each.decide(book.size(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
+        namespaces.values().removeIf(NamespaceEvictor::isIdle);
+        report();
         return evicted;
     }
 
-    /** Whether {@code going} of {@code vouched} leases are too many to end within {@code WINDOW}. */
-    public static boolean isTooMany(int going, int vouched) {
-        return going > ALWAYS && going > vouched * SHARE;
+    private void report() {
+        SortedMap<Namespace, Protection> now = new TreeMap<>();
+        namespaces.forEach((namespace, each) -> now.put(namespace, each.protection()));
+        now.values().removeIf(protection -> !protection.active());
+        active = now;
+        all = now.isEmpty() ? Protection.NONE : joined(now);
     }
 
-    /** Whether the limit was exceeded so recently that live instances among the overdue may not have renewed yet. */
-    private boolean mayStillReturn(long now) {
-        return protection.active()
-                && overdue.stream().anyMatch(lease -> now - lastTooMany < lease.renewalWithinNanos());
+    /** Gives the reason of the namespace that has been protected longest. */
+    private static Protection joined(SortedMap<Namespace, Protection> active) {
+        Map.Entry<Namespace, Protection> first =
+                Collections.min(active.entrySet(), Comparator.comparingLong(each -> each.getValue()
+                        .sinceMillis()));
+        String where = first.getKey().isPublic() ? "" : "in the namespace " + first.getKey() + ", ";
+        List<InstanceKey> held =
+                active.values().stream().flatMap(each -> each.held().stream()).toList();
+        return new Protection(
+                true, first.getValue().sinceMillis(), where + first.getValue().reason(), held, List.of());
     }
 
-    /** Releases the held leases on an operator's request: the next tick evicts them. */
-    public void release() {
-        released = protection.active();
+    /** Releases the held leases of some namespaces on an operator's request: the next tick evicts them. */
+    public void release(Predicate<Namespace> which) {
+        namespaces.forEach((namespace, each) -> {
+            if (which.test(namespace)) {
+                each.release();
+            }
+        });
     }
 
+    /** The protection of all namespaces together. */
     public Protection protection() {
-        return protection;
+        return all;
+    }
+
+    public Protection protection(Namespace namespace) {
+        return active.getOrDefault(namespace, Protection.NONE);
     }
 
     /** The expired leases that self-preservation holds. */
     public List<Lease> held() {
-        return protection.active() ? List.copyOf(overdue) : List.of();
+        return namespaces.values().stream()
+                .flatMap(each -> each.held().stream())
+                .toList();
     }
 
     /**
@@ -124,71 +127,19 @@ public final class Evictor {
         return book.isCurrent(lease) && book.expire(lease, now);
     }
 
-    /** Updates the {@link #protection()} after held leases have ended. */
-    public void heldEnded(long now) {
-        forgetRevived(now);
-        hold(protection.reason(), protection.sinceMillis());
-    }
-
     /**
-     * Holds the present leases even if they become few. After a time limit has ended some, the last instances of other
-     * applications would otherwise follow.
+     * Updates the protection after held leases have ended.
+     *
+     * @param timedOut the namespaces in which a time limit ended some. Their other leases stay held even if they are
+     *     few now: the last instances of other applications would otherwise follow
      */
-    public void keepRemaining() {
-        kept.addAll(overdue);
-    }
-
-    private void forgetRevived(long now) {
-        overdue.removeIf(lease -> {
-            boolean current = book.isCurrent(lease);
-            if (current && lease.dueAt() <= now) {
-                return false;
+    public void heldEnded(long now, Set<Namespace> timedOut) {
+        namespaces.forEach((namespace, each) -> {
+            each.heldEnded(now);
+            if (timedOut.contains(namespace)) {
+                each.keepRemaining();
             }
-            kept.remove(lease);
-            if (current) {
-                book.file(lease);
-            }
-            return true;
         });
-    }
-
-    private static String reason(int going, int vouched) {
-        String leases = going + " of " + vouched + " leases would end within " + WINDOW.toSeconds() + " s";
-        return isTooMany(going, vouched)
-                ? leases + ", and no more than " + Math.max(ALWAYS, (int) (vouched * SHARE))
-                        + " may: the network is likelier to be broken than that many instances"
-                : leases + "; others have just come back, and these are given the time to do so";
-    }
-
-    /** Reports the overdue leases as held, if there are any. */
-    private void hold(String reason, long wallMillis) {
-        Protection before = protection;
-        List<InstanceKey> held = overdue.stream().map(Lease::key).toList();
-        protection = held.isEmpty()
-                ? Protection.NONE
-                : new Protection(true, before.active() ? before.sinceMillis() : wallMillis, reason, held, List.of());
-    }
-
-    private List<InstanceKey> evict(long now) {
-        if (released) {
-            kept.clear();
-        }
-        List<InstanceKey> evicted = new ArrayList<>();
-        for (Lease lease : overdue) {
-            if (kept.contains(lease)) {
-                continue;
-            }
-            if (book.expire(lease, now)) {
-                evicted.add(lease.key());
-                if (!released) {
-                    evictedAt.add(now);
-                }
-            } else {
-                book.file(lease);
-            }
-        }
-        overdue.retainAll(kept);
-        released = false;
-        return evicted;
+        report();
     }
 }

@@ -2,12 +2,16 @@ package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,7 @@ public final class LeaseBook {
 
     private final ConcurrentHashMap<InstanceKey, Lease> leases = new ConcurrentHashMap<>();
     private final TreeMap<Long, Slot> wheel = new TreeMap<>();
+    private final Map<Namespace, Integer> sizes = new HashMap<>();
     private final long mostNanos;
     private final boolean eurekaDouble;
 
@@ -46,6 +51,19 @@ public final class LeaseBook {
 
     public int size() {
         return leases.size();
+    }
+
+    int size(Namespace namespace) {
+        return sizes.getOrDefault(namespace, 0);
+    }
+
+    private void count(Lease lease, int more) {
+        sizes.merge(Namespace.of(lease.key()), more, (before, added) -> before + added == 0 ? null : before + added);
+    }
+
+    private void removed(Lease lease) {
+        count(lease, -1);
+        takeOut(lease);
     }
 
     /** All leases, for reports. Any thread may iterate over them. */
@@ -83,7 +101,9 @@ public final class LeaseBook {
     /** Adds a lease to this book: this node has become the home of its instance. */
     public void adopt(Lease lease) {
         Lease replaced = leases.put(lease.key(), lease);
-        if (replaced != null && replaced != lease) {
+        if (replaced == null) {
+            count(lease, 1);
+        } else if (replaced != lease) {
             // Another thread may still hold the replaced lease; its renewal must fail instead of reporting success.
             replaced.end();
             takeOut(replaced);
@@ -95,7 +115,7 @@ public final class LeaseBook {
     public void release(Lease lease) {
         lease.setHome(false);
         if (leases.remove(lease.key(), lease)) {
-            takeOut(lease);
+            removed(lease);
         }
     }
 
@@ -136,7 +156,7 @@ public final class LeaseBook {
         Lease lease = leases.remove(key);
         if (lease != null) {
             lease.end();
-            takeOut(lease);
+            removed(lease);
         }
     }
 
@@ -182,7 +202,7 @@ public final class LeaseBook {
             return false;
         }
         if (leases.remove(lease.key(), lease)) {
-            takeOut(lease);
+            removed(lease);
         }
         return true;
     }
@@ -197,12 +217,12 @@ public final class LeaseBook {
         return wheel.size();
     }
 
-    /** Counts the leases that end within {@code horizon} and have already missed a renewal. */
-    int missingRenewals(long now, Duration horizon) {
+    /** Counts, by namespace, the leases that end within {@code horizon} and have already missed a renewal. */
+    Map<Namespace, Integer> missingRenewals(long now, Duration horizon) {
         long until = now + horizon.toNanos();
-        return (int) wheel.headMap(until / SLOT_NANOS, true).values().stream()
+        return wheel.headMap(until / SLOT_NANOS, true).values().stream()
                 .flatMap(slot -> slot.leases().stream())
                 .filter(lease -> lease.dueAt() <= until && lease.isRenewalMissing(now) && isCurrent(lease))
-                .count();
+                .collect(Collectors.toMap(lease -> Namespace.of(lease.key()), lease -> 1, Integer::sum));
     }
 }

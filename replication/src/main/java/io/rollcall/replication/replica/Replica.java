@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.ActiveClock;
 import io.rollcall.replication.lease.CutLeases;
 import io.rollcall.replication.lease.Evictor;
@@ -376,6 +377,21 @@ public final class Replica {
     /** Releases everything that self-preservation holds; the next tick removes or hides it. */
     public void releaseProtection() {
         lock.run(() -> preservation.release());
+    }
+
+    /** Releases the expired leases that self-preservation holds in one namespace. */
+    public void releaseProtection(Namespace namespace) {
+        lock.run(() -> preservation.release(namespace));
+    }
+
+    /** Releases the instances of all silent nodes, in every namespace. */
+    public void releaseSilentHomes() {
+        lock.run(preservation::releaseSilentHomes);
+    }
+
+    /** The part of {@link #protection()} that concerns one namespace. Takes no lock. */
+    public Protection protection(Namespace namespace) {
+        return preservation.report(namespace);
     }
 
     /** The instances that stay listed although their leases have expired. Takes no lock. */

@@ -187,6 +187,11 @@ final class MessageReader implements Closeable {
         return found == JsonToken.VALUE_TRUE;
     }
 
+    /** Whether the message or list ends here, without an optional last field. */
+    boolean isAtEnd() throws IOException {
+        return peek("the end") == JsonToken.END_ARRAY;
+    }
+
     /** Whether the next element is null; if so, skips it. */
     boolean isNull(String what) throws IOException {
         if (peek(what) != JsonToken.VALUE_NULL) {

@@ -1,6 +1,7 @@
 package io.rollcall.replication.wire;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
@@ -219,14 +220,22 @@ public sealed interface PeerRequest {
      * Asks whether all watchers have received these writes, and this change of the persistent entries, 0 if none. The
      * sender repeats it with the same number until they have.
      */
-    record DeliveryQuery(long number, Vector upTo, long raft) implements PeerRequest {
+    record DeliveryQuery(long number, Vector upTo, long raft, Namespace namespace) implements PeerRequest {
         private static DeliveryQuery read(MessageReader in) throws IOException {
-            return new DeliveryQuery(in.number("number"), in.vector("vector"), in.natural("raft"));
+            return new DeliveryQuery(
+                    in.number("number"),
+                    in.vector("vector"),
+                    in.natural("raft"),
+                    in.isAtEnd() ? Namespace.PUBLIC : new Namespace(in.name("namespace")));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
             out.number("number", number).vector("upTo", upTo).number("raft", raft);
+            // Earlier releases do not know this field, and never receive it.
+            if (!namespace.isPublic()) {
+                out.text("namespace", namespace.name());
+            }
         }
     }
 

@@ -98,7 +98,7 @@ class EvictorTest {
         }
         assertThat(evictor.tick(90 * SECOND, 5)).isEmpty();
         assertThat(evictor.protection().sinceMillis()).isEqualTo(5);
-        evictor.release();
+        evictor.release(namespace -> true);
         assertThat(evictor.tick(91 * SECOND, 6)).hasSize(20);
         start(30, 2 * SECOND);
         assertThat(evictor.tick(92 * SECOND, 7)).hasSize(1);

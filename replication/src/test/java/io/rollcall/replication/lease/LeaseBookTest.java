@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ class LeaseBookTest {
     void an_empty_book_has_nothing_due() {
         assertThat(book.takeDue(Long.MAX_VALUE / 2)).isEmpty();
         assertThat(book.get(key("a"))).isNull();
-        assertThat(book.missingRenewals(SECOND, Duration.ofSeconds(60))).isZero();
+        assertThat(book.missingRenewals(SECOND, Duration.ofSeconds(60))).isEmpty();
         book.end(key("a"));
     }
 
@@ -128,10 +129,10 @@ class LeaseBookTest {
         Lease renewed = start("renewed", 3, 0);
         book.renew(renewed, SECOND);
         book.start(key("long"), new LeaseTerms(1, 300), 0, 1, 0);
-        assertThat(book.missingRenewals(SECOND, Duration.ofSeconds(60))).isZero();
-        assertThat(book.missingRenewals(2 * SECOND, Duration.ofSeconds(60))).isEqualTo(1);
+        assertThat(book.missingRenewals(SECOND, Duration.ofSeconds(60))).isEmpty();
+        assertThat(book.missingRenewals(2 * SECOND, Duration.ofSeconds(60))).isEqualTo(Map.of(Namespace.PUBLIC, 1));
         book.end(key("silent"));
-        assertThat(book.missingRenewals(2 * SECOND, Duration.ofSeconds(60))).isZero();
+        assertThat(book.missingRenewals(2 * SECOND, Duration.ofSeconds(60))).isEmpty();
     }
 
     /** The wheel against the plainest book there is: a map of due times. */

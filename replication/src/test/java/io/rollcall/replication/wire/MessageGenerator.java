@@ -7,6 +7,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
@@ -202,7 +203,7 @@ public final class MessageGenerator {
             case CLAIM ->
                 new PeerRequest.Claims(some(() -> new PeerRequest.Claims.Claim(key(), Duration.ofNanos(natural()))));
             case INQUIRY -> new PeerRequest.Inquiry(any(NAMES));
-            case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural());
+            case TOLD -> new PeerRequest.DeliveryQuery(number(), vector(), natural(), Namespace.PUBLIC);
         };
     }
 

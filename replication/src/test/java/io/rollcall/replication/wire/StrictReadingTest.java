@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Valid Smile documents that are not quite valid messages. */
@@ -223,10 +224,22 @@ class StrictReadingTest {
             smile.writeString("ORDERS");
             smile.writeString("a/b");
         });
-        assertRecordRefused("characters, more than 255", smile -> {
-            smile.writeNumber(RecordLayout.TOMBSTONE);
-            smile.writeString("O".repeat(256));
-        });
+        Map.of(
+                        "O".repeat(256),
+                        "at most 255",
+                        "O".repeat(385),
+                        "characters, more than 384",
+                        "A B/ORDERS",
+                        "not a namespace",
+                        "PUBLIC/ORDERS",
+                        "needs no prefix",
+                        "DEV/A/B",
+                        "U+002F")
+                .forEach((app, why) -> assertRecordRefused(why, smile -> {
+                    smile.writeNumber(RecordLayout.TOMBSTONE);
+                    smile.writeString(app);
+                    smile.writeString("o-1");
+                }));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
@@ -17,6 +18,7 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class Registry {
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
     private final HeapBudget budget;
+    private volatile Function<Mode, Optional<String>> namespaceObstacle = mode -> Optional.empty();
 
     public Registry(
             Replica replica,
@@ -64,6 +67,9 @@ public final class Registry {
      */
     public Outcome apply(Change change, Caller caller) {
         Outcome refusal = permissions.refusal(caller, change, this::get);
+        if (refusal == null && !Namespace.PUBLIC.contains(change.key())) {
+            refusal = refusalOfCluster(change);
+        }
         if (refusal != null) {
             return refusal;
         }
@@ -82,6 +88,22 @@ public final class Registry {
             return persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
         }
         return persistent.apply(change, ((Change.Restore) change).precondition(), caller);
+    }
+
+    /** Only changes that create an instance are refused, so that an operator can still empty a namespace. */
+    private @Nullable Outcome refusalOfCluster(Change change) {
+        Mode mode = null;
+        if (change instanceof Change.Register register) {
+            mode = mode(register);
+        } else if (change instanceof Change.SetMode move) {
+            mode = move.mode();
+        } else if (change instanceof Change.Restore) {
+            mode = Mode.PERSISTENT;
+        }
+        return Optional.ofNullable(mode)
+                .flatMap(namespaceObstacle)
+                .map(why -> new Outcome.Refused(Outcome.Reason.NOT_READY, why))
+                .orElse(null);
     }
 
     private Outcome register(Change.Register register, Caller caller) {
@@ -207,9 +229,29 @@ public final class Registry {
         return replica.protection();
     }
 
-    /** Evicts the held instances at the next tick, and hides those of silent nodes. */
-    public void releaseProtection() {
-        replica.releaseProtection();
+    public Protection protection(Namespace namespace) {
+        return replica.protection(namespace);
+    }
+
+    /**
+     * Evicts the held instances of a namespace at the next tick. It also hides the instances of silent nodes, in all
+     * namespaces, unless the caller is limited to some.
+     */
+    public void releaseProtection(Namespace namespace, Caller caller) {
+        replica.releaseProtection(namespace);
+        Identity identity = caller.identity();
+        if (identity == null || identity.namespaces().isEmpty()) {
+            replica.releaseSilentHomes();
+        }
+    }
+
+    /**
+     * Sets the check that precedes each registration outside {@code public}.
+     *
+     * @param obstacle explains which node cannot store such an instance in a mode; empty if all can
+     */
+    public void guardNamespaces(Function<Mode, Optional<String>> obstacle) {
+        namespaceObstacle = obstacle;
     }
 
     public Permissions permissions() {

@@ -83,7 +83,7 @@ public record RegistryCore(
         replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::holds));
         RegistryReader reader =
                 new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
-        RegistryLimits.enforce(config, budget, replica, entries, history);
+        RegistryLimits.enforce(config, budget, replica, entries, reader, history);
         Registry registry = new Registry(
                 replica,
                 entries,

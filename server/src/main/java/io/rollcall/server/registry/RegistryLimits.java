@@ -2,6 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.RegistryFullException;
@@ -13,10 +14,13 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.view.RegistryReader;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The limits of the registry, for ephemeral instances and persistent entries together: their number, their share of the
+ * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace, their share of the
  * heap budget, and the size to which one can grow. Thread-safe.
  */
 public final class RegistryLimits implements GrowthLimits {
@@ -26,6 +30,11 @@ public final class RegistryLimits implements GrowthLimits {
     /** Part of the heap budget for tombstones of long leases: half of the registry's guaranteed part. */
     private static final int LONG_TOMBSTONE_PERCENT = 10;
 
+    /** Namespaces with instances, apart from {@code public}. */
+    static final int MAX_NAMESPACES = 1_000;
+
+    private final RegistryReader reader;
+    private final int maxPerNamespace;
     private final Replica replica;
     private final PersistentEntries entries;
     private final Consumer<InstanceKey> refused;
@@ -38,7 +47,10 @@ public final class RegistryLimits implements GrowthLimits {
             HeapBudget budget,
             Replica replica,
             PersistentEntries entries,
+            RegistryReader reader,
             Consumer<InstanceKey> refused) {
+        this.reader = reader;
+        this.maxPerNamespace = config.get(Keys.LIMIT_NAMESPACE_INSTANCES);
         this.replica = replica;
         this.entries = entries;
         this.refused = refused;
@@ -49,13 +61,18 @@ public final class RegistryLimits implements GrowthLimits {
 
     /** Makes both stores report to the budget, and ask the limits before they grow. */
     public static void enforce(
-            Config config, HeapBudget budget, Replica replica, PersistentEntries entries, InstanceHistory history) {
+            Config config,
+            HeapBudget budget,
+            Replica replica,
+            PersistentEntries entries,
+            RegistryReader reader,
+            InstanceHistory history) {
 
         budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
-        replica.limitBy(
-                new RegistryLimits(config, budget, replica, entries, key -> history.refused(key, replica.author())));
+        replica.limitBy(new RegistryLimits(
+                config, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
         // The entries record their own refusals, because they know the author.
-        entries.limitBy(new RegistryLimits(config, budget, replica, entries, key -> {}));
+        entries.limitBy(new RegistryLimits(config, budget, replica, entries, reader, key -> {}));
     }
 
     @Override
@@ -64,9 +81,34 @@ public final class RegistryLimits implements GrowthLimits {
             replica.counters().count(ReplicationCounter.REFUSED_FULL);
             throw refusal(key, "the registry holds " + maxInstances + " instances, as many as limits.instances allows");
         }
+        if (isNew && !Namespace.PUBLIC.contains(key)) {
+            admitTo(Namespace.of(key), key);
+        }
         boolean usesReserve = origin == RequestOrigin.EUREKA_PEER || (!isNew && bytes <= REPETITION_BYTES);
         if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
             throw refusal(key, budget.refuse(Share.REGISTRY));
+        }
+    }
+
+    private void admitTo(Namespace namespace, InstanceKey key) {
+        if (maxPerNamespace > 0
+                && reader.size(namespace) + entries.proposed().getOrDefault(namespace, 0) >= maxPerNamespace) {
+            replica.counters().count(ReplicationCounter.REFUSED_FULL);
+            throw refusal(
+                    key,
+                    "the namespace " + namespace + " holds " + maxPerNamespace
+                            + " instances, as many as limits.instances-per-namespace allows");
+        }
+        if (!reader.exists(namespace) && !entries.proposed().containsKey(namespace)) {
+            Set<Namespace> all = new HashSet<>(reader.namespaces().keySet());
+            all.addAll(entries.proposed().keySet());
+            if (all.size() > MAX_NAMESPACES) {
+                replica.counters().count(ReplicationCounter.REFUSED_FULL);
+                throw refusal(
+                        key,
+                        "the registry has " + MAX_NAMESPACES
+                                + " namespaces, which is the limit; one ends with its last instance");
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.replication.replica.preservation;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.Lease;
@@ -17,9 +18,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -78,16 +81,18 @@ public final class HeldInstances {
         Map<String, List<Lease>> others = othersThatAreUp(held.keySet(), now);
         int replaced = 0;
         int timedOut = 0;
+        Set<Namespace> withTimedOut = new HashSet<>();
         for (Map.Entry<String, List<Lease>> app : held.entrySet()) {
             List<Lease> up = others.getOrDefault(app.getKey(), List.of());
             replaced += evictReplaced(app.getValue(), up, now);
-            timedOut += evictTimedOut(app.getValue(), up, now);
+            int ended = evictTimedOut(app.getValue(), up, now);
+            timedOut += ended;
+            if (ended > 0) {
+                withTimedOut.add(Namespace.ofStored(app.getKey()));
+            }
         }
         if (replaced + timedOut > 0) {
-            evictor.heldEnded(now);
-        }
-        if (timedOut > 0) {
-            evictor.keepRemaining();
+            evictor.heldEnded(now, withTimedOut);
         }
         return new Removed(replaced, timedOut);
     }

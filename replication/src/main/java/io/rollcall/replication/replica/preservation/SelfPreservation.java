@@ -1,6 +1,7 @@
 package io.rollcall.replication.replica.preservation;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.HoldLog;
 import io.rollcall.replication.lease.Protection;
@@ -87,13 +88,34 @@ public final class SelfPreservation {
     }
 
     public void release() {
-        evictor.release();
+        evictor.release(namespace -> true);
+        releaseSilentHomes();
+    }
+
+    public void release(Namespace namespace) {
+        evictor.release(namespace::equals);
+    }
+
+    public void releaseSilentHomes() {
         released.addAll(preserved);
         silentHomes.release();
     }
 
     public Protection report() {
         return evictor.protection().and(silentHomes.report());
+    }
+
+    public Protection report(Namespace namespace) {
+        return evictor.protection(namespace)
+                .and(silentHomes.report().stream()
+                        .map(home -> new Protection.SilentHome(
+                                home.node(),
+                                home.since(),
+                                home.until(),
+                                home.reason(),
+                                home.held().stream().filter(namespace::contains).toList()))
+                        .filter(home -> !home.held().isEmpty())
+                        .toList());
     }
 
     /** Homes whose instances this node holds. */

@@ -207,6 +207,13 @@ public final class Keys {
                     1,
                     10_000_000,
                     "Instances and persistent entries beyond which new ones are answered 503. The heap budget (docs/production.md) may allow fewer."));
+    public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(
+            Key.number(
+                    "limits.instances-per-namespace",
+                    0,
+                    0,
+                    10_000_000,
+                    "Instances and persistent entries in each namespace except public, beyond which new ones are answered 503; 0 for no limit."));
     public static final Key<Integer> LIMIT_DOCUMENT = add(
             Key.number(
                     "limits.document-kib",

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,6 +35,7 @@ public final class HttpPeerTransport implements PeerTransport {
     private final Supplier<NodeId> self;
     private final RandomGenerator random;
     private final int maxAnswerBytes;
+    private final NamespaceSupport namespaces = new NamespaceSupport();
     private final Map<PeerAddress, OutgoingSession> sessions = new ConcurrentHashMap<>();
 
     /**
@@ -65,7 +67,12 @@ public final class HttpPeerTransport implements PeerTransport {
 
     @SuppressWarnings("ArrayRecordComponent") // never modified or compared
     private record Message(
-            OutgoingSession session, URI to, PeerRequest.Kind kind, byte[] bytes, Consumer<PeerReply> whenDone) {}
+            PeerAddress peer,
+            OutgoingSession session,
+            URI to,
+            PeerRequest.Kind kind,
+            byte[] bytes,
+            Consumer<PeerReply> whenDone) {}
 
     private static String path(PeerRequest.Kind kind) {
         return PeerHeaders.BASE + kind.path();
@@ -76,13 +83,28 @@ public final class HttpPeerTransport implements PeerTransport {
         try {
             String base = to.address().replaceAll("/+$", "");
             URI uri = URI.create(base + path(kind));
-            Message message = new Message(session(to, base), uri, kind, request, whenDone);
+            Message message = new Message(to, session(to, base), uri, kind, request, whenDone);
             executor.execute(() -> send(message, true));
         } catch (RejectedExecutionException ending) {
             whenDone.accept(new PeerReply.Failed("this node is ending, or has too much to send"));
         } catch (IllegalArgumentException noAddress) {
             whenDone.accept(new PeerReply.Failed("not an address: " + noAddress.getMessage()));
         }
+    }
+
+    /** Opens sessions with new peers at once, to learn whether they know namespaces. */
+    void greet(Set<PeerAddress> peers) {
+        for (PeerAddress peer : namespaces.configure(peers)) {
+            try {
+                session(peer, peer.address().replaceAll("/+$", "")).use(state -> namespaces.greeted(peer, state));
+            } catch (IllegalArgumentException | RejectedExecutionException unsent) {
+                namespaces.greeted(peer, new OutgoingSession.Closed(new PeerReply.Failed(unsent.toString())));
+            }
+        }
+    }
+
+    NamespaceSupport namespaces() {
+        return namespaces;
     }
 
     private OutgoingSession session(PeerAddress to, String base) {
@@ -96,6 +118,7 @@ public final class HttpPeerTransport implements PeerTransport {
     /** @param mayRepeat whether to open a new session and repeat the message if the peer forgot the session */
     private void send(Message message, boolean mayRepeat) {
         message.session.use(state -> {
+            namespaces.greeted(message.peer, state);
             if (state instanceof OutgoingSession.Open open) {
                 send(message, open, mayRepeat);
             } else if (state instanceof OutgoingSession.Closed closed) {

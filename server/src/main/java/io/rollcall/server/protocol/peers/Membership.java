@@ -2,6 +2,8 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.peer.ClusterView;
@@ -29,6 +31,7 @@ import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.registry.Mode;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -72,6 +75,7 @@ final class Membership implements Feature.Part, Peers {
     private final Loop loop;
     private final Config config;
     private final Replica replica;
+    private final PeerTransport transport;
     private final PeerReplicator replicator;
     private final Discovery discovery;
     private final @Nullable PeerGate gate;
@@ -86,9 +90,10 @@ final class Membership implements Feature.Part, Peers {
         TlsFiles tls = node.tls();
         ClusterSecret secret =
                 config.get(Keys.CLUSTER_SECRET_FILE).map(ClusterSecret::read).orElse(null);
+        transport = environment.peerTransport(transport(secret, tls));
         replicator = new PeerReplicator(
                 replica,
-                environment.peerTransport(transport(secret, tls)),
+                transport,
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 settings(config, node.budget()),
@@ -101,6 +106,7 @@ final class Membership implements Feature.Part, Peers {
                 new JdkDns(),
                 environment.loop("peer-lookups"),
                 this::told);
+        node.registry().guardNamespaces(this::obstacleToNamespaces);
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
         if (!config.get(Keys.PEERS).isEmpty()) {
             replica.synced(false);
@@ -155,7 +161,22 @@ final class Membership implements Feature.Part, Peers {
         });
     }
 
+    private Optional<String> obstacleToNamespaces(Mode mode) {
+        Optional<String> peer =
+                transport instanceof HttpPeerTransport http ? http.namespaces().obstacle(this::view) : Optional.empty();
+        PersistentStore store = node.core().entries().store();
+        if (peer.isPresent() || mode == Mode.EPHEMERAL || store == null) {
+            return peer;
+        }
+        List<String> members =
+                store.status().members().stream().map(StoreStatus.MemberAt::id).toList();
+        return members.size() < 2 ? Optional.empty() : NamespaceSupport.memberWithoutLink(members, view());
+    }
+
     private void told(Set<PeerAddress> peers) {
+        if (transport instanceof HttpPeerTransport http) {
+            http.greet(peers);
+        }
         replicator.peers(peers);
         if (!peers.isEmpty()) {
             begin();

@@ -50,7 +50,7 @@ final class OutgoingSession {
 
     /** An open session. The number is the last one that a request used. */
     @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-    record Open(String id, String challenge, byte[] key, AtomicLong number) implements State {}
+    record Open(String id, String challenge, byte[] key, AtomicLong number, boolean knowsNamespaces) implements State {}
 
     record Closed(PeerReply why) implements State {}
 
@@ -118,7 +118,8 @@ final class OutgoingSession {
             return new Closed(new PeerReply.Failed(PeerErrors.NOT_A_PEER));
         }
         byte[] key = Proof.sessionKey(signing, sender, nonce, parts[0], parts[1]);
-        return new Open(parts[0], parts[1], key, new AtomicLong());
+        return new Open(
+                parts[0], parts[1], key, new AtomicLong(), "true".equals(answer.header(PeerHeaders.NAMESPACES)));
     }
 
     private void finishHello(State state) {

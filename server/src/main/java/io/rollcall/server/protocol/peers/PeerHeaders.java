@@ -24,6 +24,9 @@ public final class PeerHeaders {
     /** Name and incarnation of the sender. */
     public static final String NODE = "X-Rollcall-Node";
 
+    /** In the answer to a hello, with the value {@code true}: this node knows namespaces. */
+    static final String NAMESPACES = "X-Rollcall-Namespaces";
+
     public static final String SMILE = "application/x-jackson-smile";
 
     private static final Pattern NODE_FORM = Pattern.compile("([A-Za-z0-9._-]{1,64})@(\\d{1,18})");

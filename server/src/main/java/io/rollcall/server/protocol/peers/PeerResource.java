@@ -86,7 +86,10 @@ public final class PeerResource implements DirectResource {
     public Reply hello(Request request, byte[] body) {
         PeerGate.Verdict verdict = gate().hello(head(request));
         return verdict instanceof PeerGate.Welcome welcome
-                ? Reply.of(204, Map.of(PeerHeaders.AUTHENTICATION_INFO, welcome.credentials()), body)
+                ? Reply.of(
+                        204,
+                        Map.of(PeerHeaders.AUTHENTICATION_INFO, welcome.credentials(), PeerHeaders.NAMESPACES, "true"),
+                        body)
                 : refusal(((PeerGate.Refused) verdict).why());
     }
 

@@ -2,14 +2,17 @@ package io.rollcall.server.protocol.v1;
 
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.discovery.SourceState;
+import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.measurement.HeapUse;
@@ -23,6 +26,7 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.Registry;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +49,12 @@ public record ClusterResource(
         Supplier<ClusterReport> current, @Nullable AccessControl access, Registry registry, int maxInstances) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response cluster() {
-        return Documents.response(document());
+    public Response cluster(@Context Request request) {
+        return Documents.response(document(Admission.identity(request.getRequest())));
     }
 
-    public ClusterDocument document() {
+    /** A sender without rights in {@code public} does not see the unsecured callers, which name applications. */
+    public ClusterDocument document(@Nullable Identity sender) {
         ClusterReport report = current.get();
         ClusterView view = report.view();
         List<ClusterDocument.MissingLink> missing = report.missing().stream()
@@ -67,7 +73,7 @@ public record ClusterResource(
                 view.peers().stream().map(peer -> peer(peer, report)).toList(),
                 configuration(report.configuredBy(), report.sources()),
                 eureka(report.eureka()),
-                access == null ? null : access(access),
+                access == null ? null : access(access, sender == null || sender.mayRead(Namespace.PUBLIC)),
                 report.tls().certificate().map(ClusterResource::tls).orElse(null),
                 heap(),
                 Math.max(0, maxInstances - registry.size()),
@@ -93,8 +99,9 @@ public record ClusterResource(
         return warnings;
     }
 
-    private static ClusterDocument.Access access(AccessControl access) {
+    private static ClusterDocument.Access access(AccessControl access, boolean showsCallers) {
         List<ClusterDocument.Unsecured> unsecured = access.unsecured().list().stream()
+                .filter(seen -> showsCallers)
                 .map(seen -> new ClusterDocument.Unsecured(
                         seen.caller().address().getHostAddress(),
                         textOrNull(seen.caller().name()),

@@ -180,7 +180,7 @@ public final class NativeInstanceResource {
         return apply(change, request).thenCompose(outcome -> {
             long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
             return outcome.isSuccess()
-                    ? drains.begin(seq, atMost).thenApply(DrainReport::response)
+                    ? drains.begin(namespace, seq, atMost).thenApply(DrainReport::response)
                     : CompletableFuture.completedFuture(response(outcome));
         });
     }

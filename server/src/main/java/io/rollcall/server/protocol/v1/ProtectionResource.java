@@ -1,31 +1,35 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.registry.Registry;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
+import org.glassfish.grizzly.http.server.Request;
 
 /** The instances that self-preservation holds, and why. An operator can release them if they are really gone. */
 @Path(NativeApi.BASE + "/protection")
 public record ProtectionResource(Registry registry) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response protection() {
-        return Documents.response(document());
+    public Response protection(@Context Namespace namespace) {
+        return Documents.response(document(namespace));
     }
 
-    public ProtectionDocument document() {
-        Protection now = registry.protection();
+    public ProtectionDocument document(Namespace namespace) {
+        Protection now = registry.protection(namespace);
         List<ProtectionDocument.SilentNode> silent = now.silentHomes().stream()
                 .map(home -> new ProtectionDocument.SilentNode(
                         home.node(),
@@ -44,15 +48,15 @@ public record ProtectionResource(Registry registry) {
 
     private static List<ProtectionDocument.Held> held(List<InstanceKey> keys) {
         return keys.stream()
-                .map(key -> new ProtectionDocument.Held(key.app(), key.id()))
+                .map(key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()))
                 .toList();
     }
 
     /** Evicts the held instances at the next tick, and hides those of silent nodes. */
     @DELETE
     @RoutePolicy(role = Role.OPERATE, pool = WorkerPool.CHANGES, immediate = true)
-    public Response release() {
-        registry.releaseProtection();
+    public Response release(@Context Namespace namespace, @Context Request request) {
+        registry.releaseProtection(namespace, HttpCallers.client(request.getRequest()));
         return Response.noContent().build();
     }
 }

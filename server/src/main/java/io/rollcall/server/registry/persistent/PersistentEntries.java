@@ -5,6 +5,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.Command;
@@ -124,6 +125,11 @@ public final class PersistentEntries {
     /** Includes the new entries that this node has proposed, until the store answers. */
     public int sizeWithProposed() {
         return size() + growth.instances();
+    }
+
+    /** The number of new entries that this node has proposed, by namespace. */
+    public Map<Namespace, Integer> proposed() {
+        return growth.byNamespace();
     }
 
     /** The estimated heap of all entries, and of this node's open proposals. */

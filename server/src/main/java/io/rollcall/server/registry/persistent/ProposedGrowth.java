@@ -1,11 +1,15 @@
 package io.rollcall.server.registry.persistent;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import java.util.Collections;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -17,6 +21,7 @@ import java.util.function.Supplier;
 final class ProposedGrowth {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicInteger instances = new AtomicInteger();
+    private final Map<Namespace, Integer> byNamespace = new ConcurrentHashMap<>();
     private volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
 
     void limitBy(GrowthLimits limits) {
@@ -40,14 +45,27 @@ final class ProposedGrowth {
         }
         return proposal.get().whenComplete((result, failure) -> {
             bytes.addAndGet(-added);
-            instances.addAndGet(isNew ? -1 : 0);
+            if (isNew) {
+                count(key, -1);
+            }
         });
     }
 
     private synchronized void reserve(InstanceKey key, long added, boolean isNew) {
         admission.admit(key, added, isNew, RequestOrigin.CLIENT);
         bytes.addAndGet(added);
-        instances.addAndGet(isNew ? 1 : 0);
+        if (isNew) {
+            count(key, 1);
+        }
+    }
+
+    private void count(InstanceKey key, int more) {
+        instances.addAndGet(more);
+        byNamespace.merge(Namespace.of(key), more, (before, added) -> before + added == 0 ? null : before + added);
+    }
+
+    Map<Namespace, Integer> byNamespace() {
+        return Collections.unmodifiableMap(byNamespace);
     }
 
     long bytes() {

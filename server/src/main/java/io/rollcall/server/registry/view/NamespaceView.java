@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.view;
 
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -24,6 +25,7 @@ final class NamespaceView {
     private final Map<InstanceKey, LiveInstance> pending = new LinkedHashMap<>();
 
     private RegistryView last = RegistryView.EMPTY;
+    private boolean hasAddedLast;
     private volatile @Nullable RegistryView ready = last;
 
     NamespaceView(HeapBudget budget) {
@@ -43,7 +45,13 @@ final class NamespaceView {
 
     void add(LiveInstance changed) {
         pending.put(changed.key(), changed);
+        hasAddedLast = changed.action() != ActionType.DELETED;
         ready = null;
+    }
+
+    /** Whether the last change left an instance in the namespace. */
+    boolean hasAddedLast() {
+        return hasAddedLast;
     }
 
     int pending() {

@@ -307,6 +307,11 @@ public final class RegistryReader {
         return index(namespace).counts().total();
     }
 
+    /** Whether a namespace has instances. Cheaper than {@link #size} while instances register. */
+    public boolean exists(Namespace namespace) {
+        return publisher.hasInstances(namespace);
+    }
+
     public int applicationCount(Namespace namespace) {
         return index(namespace).size();
     }

@@ -178,6 +178,12 @@ public final class ViewPublisher implements ChangeListener {
         return ready == null ? update(view) : ready;
     }
 
+    synchronized boolean hasInstances(Namespace namespace) {
+        NamespaceView view = namespaces.get(namespace);
+        return view != null
+                && (view.hasAddedLast() || update(view).applications().size() > 0);
+    }
+
     /** The views of {@code public} and of all namespaces with instances or recent changes. */
     public SortedMap<Namespace, RegistryView> all() {
         SortedMap<Namespace, RegistryView> all = new TreeMap<>();

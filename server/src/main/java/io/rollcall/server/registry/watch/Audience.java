@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,6 +11,6 @@ public interface Audience {
 
     int watchers();
 
-    /** Completes once all subscribers have received every change that reads include now, or after {@code atMost}. */
-    CompletableFuture<Delivery> whenDelivered(Duration atMost);
+    /** Completes once all subscribers of a namespace have received every change that reads include now, or after {@code atMost}. */
+    CompletableFuture<Delivery> whenDelivered(Namespace namespace, Duration atMost);
 }

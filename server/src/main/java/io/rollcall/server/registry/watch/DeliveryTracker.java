@@ -3,6 +3,7 @@ package io.rollcall.server.registry.watch;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.wire.PeerAnswer.Watching;
 import io.rollcall.replication.wire.PeerRequest.DeliveryQuery;
 import java.time.Duration;
@@ -60,12 +61,12 @@ public final class DeliveryTracker {
     }
 
     /**
-     * Completes once all watchers have received everything that this node has written so far, or after {@code atMost}.
+     * Completes once all watchers of a namespace have received everything that this node has written so far, or after {@code atMost}.
      *
      * @param raft log position of the change to a persistent entry that has to be delivered too; 0 if none
      */
-    public CompletableFuture<Report> begin(long raft, Duration atMost) {
-        DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft);
+    public CompletableFuture<Report> begin(Namespace namespace, long raft, Duration atMost) {
+        DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft, namespace);
         CompletableFuture<Report> report = new CompletableFuture<>();
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> ask(query, until, report));
@@ -94,11 +95,11 @@ public final class DeliveryTracker {
         audiences.add(audience);
     }
 
-    private CompletableFuture<DeliveryCheck.Result> whenDelivered() {
-        CompletableFuture<DeliveryCheck.Result> all = hub.whenDelivered(CHECK_TIMEOUT);
+    private CompletableFuture<DeliveryCheck.Result> whenDelivered(Namespace namespace) {
+        CompletableFuture<DeliveryCheck.Result> all = hub.whenDelivered(namespace, CHECK_TIMEOUT);
         for (Audience audience : audiences) {
             all = all.thenCombine(
-                    audience.whenDelivered(CHECK_TIMEOUT),
+                    audience.whenDelivered(namespace, CHECK_TIMEOUT),
                     (sum, more) ->
                             new DeliveryCheck.Result(sum.watchers() + more.watchers(), sum.behind() + more.behind()));
         }
@@ -110,7 +111,7 @@ public final class DeliveryTracker {
         Pollers.Polling polling = hub.pollers().count();
         CompletableFuture<DeliveryCheck.Result> check =
                 source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                        ? checks.get(query.number(), unused -> whenDelivered())
+                        ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
                         : checks.getIfPresent(query.number());
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.measurement.LimitHits;
@@ -14,6 +15,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -303,15 +305,17 @@ public final class WatchHub {
         writer.send(watcher, Frames.of(watcher.group.format.noChanges(token.text())), token);
     }
 
-    /** Completes once every watcher has received all changes made so far, or {@code within} is over. Thread-safe. */
-    CompletableFuture<DeliveryCheck.Result> whenDelivered(Duration within) {
+    /** Completes once every watcher of a namespace has received all changes made so far, or {@code within} is over. Thread-safe. */
+    CompletableFuture<DeliveryCheck.Result> whenDelivered(Namespace namespace, Duration within) {
         CompletableFuture<DeliveryCheck.Result> result = new CompletableFuture<>();
         long until = loop.nanos() + within.toNanos();
         loop.execute(() -> {
             if (source.mayBeRead()) {
                 sendRound();
             }
-            new DeliveryCheck(watchers.all(), loop, until, result).start();
+            Set<Watcher> open = watchers.all();
+            open.removeIf(watcher -> !watcher.request.filter().namespace().equals(namespace));
+            new DeliveryCheck(open, loop, until, result).start();
         });
         return result;
     }

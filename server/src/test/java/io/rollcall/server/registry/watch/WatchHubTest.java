@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.testkit.Instances;
@@ -120,7 +121,8 @@ class WatchHubTest {
         rig.settle();
         rig.register("SHOP", "shop-1");
 
-        CompletableFuture<DeliveryCheck.Result> delivery = rig.hub.whenDelivered(Duration.ofSeconds(10));
+        CompletableFuture<DeliveryCheck.Result> delivery =
+                rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.settle();
 
         assertThat(delivery).isCompletedWithValue(new DeliveryCheck.Result(1, 0));
@@ -155,7 +157,8 @@ class WatchHubTest {
         rig.settle();
         slow.drained = false;
 
-        CompletableFuture<DeliveryCheck.Result> delivery = rig.hub.whenDelivered(Duration.ofSeconds(10));
+        CompletableFuture<DeliveryCheck.Result> delivery =
+                rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.pass(Duration.ofSeconds(9));
 
         assertThat(delivery).isNotDone();

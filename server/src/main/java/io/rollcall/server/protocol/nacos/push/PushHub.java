@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.push;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -164,12 +165,14 @@ public final class PushHub implements Audience {
     }
 
     @Override
-    public CompletableFuture<Delivery> whenDelivered(Duration atMost) {
+    public CompletableFuture<Delivery> whenDelivered(Namespace namespace, Duration atMost) {
         CompletableFuture<Delivery> result = new CompletableFuture<>();
         long until = loop.nanos() + atMost.toNanos();
         loop.execute(() -> {
             flush();
-            check(new HashSet<>(subscribers), subscribers.size(), until, result);
+            Set<Subscriber> open = new HashSet<>(subscribers);
+            open.removeIf(subscriber -> !subscriber.follows(namespace));
+            check(open, open.size(), until, result);
         });
         return result;
     }

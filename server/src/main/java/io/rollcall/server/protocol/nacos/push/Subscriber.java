@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos.push;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.naming.Listing;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -208,6 +209,11 @@ public final class Subscriber {
             }
         }
         pushDue();
+    }
+
+    synchronized boolean follows(Namespace namespace) {
+        return subscriptions.keySet().stream()
+                .anyMatch(query -> query.service().namespace().equals(namespace));
     }
 
     /** Whether the client has acknowledged every change that the hub has passed on. */
