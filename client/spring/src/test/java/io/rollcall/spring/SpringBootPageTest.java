@@ -18,7 +18,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 /**
  * Compares docs/spring-boot.md with the starter and the sample. After a change of the properties, generate their table
- * again with {@code mvn test -pl client/spring -am -Dtest=SpringBootPageTest -Dsurefire.failIfNoSpecifiedTests=false
+ * again with {@code mvn test -pl client/spring -am -Dtest=SpringBootPageTest
  * -Drollcall.write.docs=true}.
  */
 class SpringBootPageTest {

@@ -10,11 +10,9 @@ import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the release archive has the licence of each library in {@code rollcall.jar}. */
-@Tag("system")
 class LicencesIT {
     private static final Pattern ROW = Pattern.compile("^\\| (\\S+) \\| \\[", Pattern.MULTILINE);
 

@@ -1,13 +1,14 @@
 package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the Kubernetes manifests with the product, with the container image, and with each other. */
@@ -129,13 +131,12 @@ class ManifestsTest {
     }
 
     @Test
+    @Tag("system")
     void kubectl_assembles_the_manifests() {
-        boolean isInstalled = Stream.of(System.getenv("PATH").split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kubectl")));
-        assumeTrue(isInstalled, "kubectl is not installed");
+        Needs.program("kubectl", "apt-get install kubernetes-client");
 
         String assembled =
-                TestProcess.run(Duration.ofSeconds(30), List.of("kubectl", "kustomize", Manifests.FOLDER.toString()));
+                TestProcess.run(Eventually.PATIENCE, List.of("kubectl", "kustomize", Manifests.FOLDER.toString()));
 
         assertThat(assembled).contains("kind: StatefulSet", "image: registry.example.org/rollcall:");
     }

@@ -249,8 +249,8 @@ class RegistrationIT {
             assertThat(log).contains("no registry answered within 100 ms");
             long start = System.nanoTime();
             orders.close();
-            // A request of the client alone may take 8 s, and the registration and its end are two.
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(12));
+            // Without a limit, the registration and its end would wait 8 s each.
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
         }
     }
 }

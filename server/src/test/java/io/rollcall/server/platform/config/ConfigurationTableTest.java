@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the table in docs/configuration.md with {@link Keys}. After a change of the keys, generate the table again
- * with {@code mvn test -pl server -am -Dtest=ConfigurationTableTest -Dsurefire.failIfNoSpecifiedTests=false
+ * with {@code mvn test -pl server -am -Dtest=ConfigurationTableTest
  * -Drollcall.write.docs=true}.
  */
 class ConfigurationTableTest {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares docs/http-api.md with the routes of a node and with their OpenAPI description, and sends its examples. A new
  * route needs an example and a row with its name. Then write the rows with {@code mvn test -pl server -am
- * -Dtest=HttpApiPageTest -Dsurefire.failIfNoSpecifiedTests=false -Drollcall.write.docs=true}. The description of a
+ * -Dtest=HttpApiPageTest -Drollcall.write.docs=true}. The description of a
  * Eureka route is written by hand.
  */
 class HttpApiPageTest {

@@ -31,7 +31,7 @@ public final class LedgerWriters implements AutoCloseable {
     /** One change in this number is a cancel. */
     private static final int CANCEL_EACH = 9;
 
-    private static final Duration PAUSE = Duration.ofMillis(30);
+    private static final Duration PAUSE = Duration.ofMillis(50);
     /** Exceeds the response time of any node that can answer. */
     private static final Duration WITHIN = Duration.ofSeconds(6);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the table in docs/monitoring.md with the metrics. After a change of the metrics, generate the table again with
- * {@code mvn test -pl server -am -Dtest=MetricsTableTest -Dsurefire.failIfNoSpecifiedTests=false
+ * {@code mvn test -pl server -am -Dtest=MetricsTableTest
  * -Drollcall.write.docs=true}.
  */
 class MetricsTableTest {
