@@ -82,7 +82,7 @@ class AccessFileTest {
     }
 
     @Test
-    void a_file_that_was_emptied_is_wrong_and_one_that_lists_nobody_is_not() throws IOException {
+    void an_empty_file_is_refused_and_a_file_with_only_comments_is_accepted() throws IOException {
         Path file = file("\n\n", StandardCharsets.UTF_8);
         assertThatThrownBy(() -> AccessFile.read(file)).hasMessageStartingWith(file + ", line 1: the file is empty");
 

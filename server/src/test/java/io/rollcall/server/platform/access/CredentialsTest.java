@@ -145,7 +145,7 @@ class CredentialsTest {
 
     /** The file changes each time, also the lines of the same name, so that the wrong password is checked anew. */
     @Test
-    void a_client_that_repeats_a_wrong_password_locks_out_nobody() {
+    void repeating_the_same_wrong_password_causes_no_lockout() {
         for (int i = 0; i < 50; i++) {
             assertThat(check(basic("shop:old"))).isEqualTo("UNKNOWN");
             credentials.replace(i % 2 == 0 ? FILE.with(entry("shop", OTHER_PASSWORD)) : FILE);

@@ -84,6 +84,7 @@ class OpenApiTest {
             new Call("GET", "/api/v1/protection", "/api/v1/protection", "", 200),
             new Call("DELETE", "/api/v1/protection", "/api/v1/protection", "", 204),
             new Call("GET", "/api/v1/cluster", "/api/v1/cluster", "", 200),
+            new Call("GET", "/api/v1/namespaces", "/api/v1/namespaces", "", 200),
             new Call("GET", "/api/v1/identity", "/api/v1/identity", "", 200),
             new Call("GET", "/api/v1/version", "/api/v1/version", "", 200),
             new Call("GET", ONE, "/api/v1/instances/HELD/held-1", "", 200),

@@ -162,7 +162,7 @@ class AccessFilterTest {
     }
 
     @Test
-    void a_client_that_leaves_during_the_check_of_its_password_harms_nobody() throws IOException {
+    void a_disconnect_during_a_password_check_does_not_affect_other_clients() throws IOException {
         AccessList list = new AccessList(folder).addSlowShop("read");
         try (LocalNode node = LocalNode.of(list.settings(), true)) {
             for (int i = 0; i < 3; i++) {

@@ -1,0 +1,71 @@
+package io.rollcall.server.system.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallJar;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.InstanceBody;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("system")
+class NamespacesUpgradeIT {
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private static HttpAnswer register(RollcallProcess node, String prefix, String id, boolean ephemeral) {
+        return node.post(prefix + "/eureka/apps/ORDERS?ephemeral=" + ephemeral, InstanceBody.up("ORDERS", id));
+    }
+
+    private static void awaitListed(ProcessCluster cluster, String prefix, String... ids) {
+        Eventually.asserted(() -> cluster.nodes.forEach(
+                node -> assertThat(node.json(prefix + "/eureka/apps").findValuesAsText("instanceId"))
+                        .as("at %s", node)
+                        .containsExactlyInAnyOrder(ids)));
+    }
+
+    @Test
+    void namespaces_wait_for_the_last_upgrade_and_the_release_before_opens_the_data_without_them() {
+        try (ProcessCluster cluster = new ProcessCluster(folder).persistent()) {
+            cluster.c.of(RollcallJar.PREVIOUS);
+            cluster.start();
+            Eventually.asserted(
+                    () -> register(cluster.a, "", "public-entry", false).expect(204));
+            for (boolean ephemeral : new boolean[] {true, false}) {
+                register(cluster.a, "/ns/dev", "refused", ephemeral).expectProblem(503, "upgrade the node c");
+            }
+            awaitListed(cluster, "", "public-entry");
+
+            cluster.c.of(RollcallJar.CURRENT).restart();
+            Eventually.asserted(
+                    () -> register(cluster.a, "/ns/dev", "dev-lease", true).expect(204));
+            Eventually.asserted(
+                    () -> register(cluster.b, "/ns/dev", "dev-entry", false).expect(204));
+            awaitListed(cluster, "/ns/dev", "dev-lease", "dev-entry");
+            awaitListed(cluster, "", "public-entry");
+            Eventually.asserted(() -> assertThat(cluster.c
+                            .post("/ns/dev/api/v1/instances/ORDERS/dev-lease/drain", "")
+                            .json()
+                            .path("complete")
+                            .asBoolean())
+                    .isTrue());
+
+            Eventually.asserted(() -> assertThat(cluster.c
+                            .delete("/ns/dev/eureka/apps/ORDERS/dev-entry")
+                            .status())
+                    .isIn(200, 404));
+            awaitListed(cluster, "/ns/dev", "dev-lease");
+            cluster.nodes.forEach(node -> assertThat(node.stop()).isZero());
+            cluster.of(RollcallJar.PREVIOUS).start();
+            Eventually.asserted(
+                    () -> register(cluster.a, "", "later-entry", false).expect(204));
+            awaitListed(cluster, "", "public-entry", "later-entry");
+        }
+    }
+}
