@@ -38,7 +38,6 @@ class ReadmeIT {
 
     @Test
     void the_commands_work_one_after_the_other() {
-
         shell.start(script("start"));
         awaitReady(0);
 

@@ -73,7 +73,6 @@ public class SecurityGuideIT {
 
     @Test
     void the_commands_of_the_page_work_one_after_the_other() throws IOException {
-
         List<String> first = SecuredSetup.secrets(run("init"));
         String ops = first.get(0);
         String clients = first.get(1);

@@ -34,7 +34,6 @@ public abstract class ClientContract {
 
     @BeforeAll
     static void bePatient() {
-
         Awaitility.setDefaultTimeout(Eventually.PATIENCE);
     }
 

@@ -106,7 +106,7 @@ abstract class ClusterContract {
                 Eventually.until(
                         "the end of the dead instance", () -> !lost.losses().isEmpty());
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
-                cluster.without(cluster.a).forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
+                others.forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
                 Eventually.pass(LEASE);
                 watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
@@ -149,8 +149,7 @@ abstract class ClusterContract {
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
                 cluster.a.kill();
                 Eventually.until("the clients leave node a", () -> clients.moves() >= 10);
-                cluster.a.start();
-                cluster.a.awaitReady();
+                cluster.a.started();
                 cluster.awaitWhole();
                 Eventually.pass(LEASE.plusSeconds(3));
 
@@ -168,7 +167,7 @@ abstract class ClusterContract {
 
     @Test
     void both_sides_of_a_partition_agree_after_it_heals() {
-        Duration lease = Duration.ofSeconds(90);
+        Duration lease = Duration.ofHours(1);
         List<FleetInstance> before = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             FleetInstance instance = FleetInstance.of("i-" + i, lease);
@@ -191,7 +190,7 @@ abstract class ClusterContract {
         assertThat(older.register(cluster.a)).isEqualTo(204);
         assertThat(newer.register(cluster.c)).isEqualTo(204);
         awaitPartition();
-        // Longer than the time-out of the requests that carried these changes.
+
         Eventually.pass(LEASE);
         assertThat(cluster.a.shows("right")).isFalse();
 

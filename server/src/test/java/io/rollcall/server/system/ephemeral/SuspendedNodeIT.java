@@ -25,21 +25,21 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 class SuspendedNodeIT {
-    private static final int LEASE_SECONDS = Boolean.getBoolean("long") ? 90 : 6;
-    private static final int SUSPENDED_SECONDS = LEASE_SECONDS * 10 / 3;
+    private static final int LEASE_SECONDS = Boolean.getBoolean("long") ? 90 : 10;
+    private static final int SUSPENDED_SECONDS = LEASE_SECONDS * 5 / 2;
     private static final int APPLICATIONS = 6;
 
     private static SpringClient application(int number, ProcessCluster cluster) {
         // Spring's client orders its list in its own way. Rotated lists spread the clients over the nodes.
         List<String> serviceUrls = new ArrayList<>(
-                cluster.nodes.stream().map(node -> node.url() + "/eureka/").toList());
+                cluster.nodes.stream().map(RollcallProcess::serviceUrl).toList());
         Collections.rotate(serviceUrls, number);
         return SpringClient.withDefaults(
                 String.join(",", serviceUrls),
                 "shop-" + number,
                 List.of(
                         "eureka.instance.lease-expiration-duration-in-seconds=" + LEASE_SECONDS,
-                        "eureka.instance.lease-renewal-interval-in-seconds=" + LEASE_SECONDS / 3));
+                        "eureka.instance.lease-renewal-interval-in-seconds=" + LEASE_SECONDS / 5));
     }
 
     /** Returns how many instances renew at a node. */

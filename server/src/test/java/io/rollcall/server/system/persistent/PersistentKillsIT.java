@@ -41,7 +41,6 @@ class PersistentKillsIT {
 
     @Test
     void repeated_kills_of_all_nodes_lose_no_acknowledged_entry_and_fail_no_ephemeral_request() {
-
         try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start();
                 Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
             Map<String, LedgerEntry> shown = Map.of();

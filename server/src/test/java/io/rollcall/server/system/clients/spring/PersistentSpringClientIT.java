@@ -34,7 +34,6 @@ class PersistentSpringClientIT {
 
     @BeforeEach
     void start() {
-
         server = new RollcallProcess("data-dir=" + folder).started();
     }
 
