@@ -652,6 +652,7 @@
       <id>system</id>
       <modules>
         <module>server/reference</module>
+        <module>server/reference/nacos</module>
       </modules>
       <properties>
         <groups>system</groups>

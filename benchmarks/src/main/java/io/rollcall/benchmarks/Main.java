@@ -4,6 +4,7 @@ import io.rollcall.benchmarks.compare.CompareCommand;
 import io.rollcall.benchmarks.consensus.ConsensusCommand;
 import io.rollcall.benchmarks.dns.DnsCommand;
 import io.rollcall.benchmarks.load.LoadCommand;
+import io.rollcall.benchmarks.nacos.NacosCommand;
 import io.rollcall.benchmarks.scale.ScaleCommand;
 import java.util.Arrays;
 
@@ -15,6 +16,7 @@ public final class Main {
               compare [--quick]                  beside a Spring Cloud Eureka server
               consensus writes|failover|restart  persistent entries, beside etcd
               dns                                DNS queries, beside dnsmasq
+              nacos --address A --pid P          Nacos clients, beside a running Nacos server
               scale                              cost by instances, watchers and nodes
               load builds|compare|ways|credentials|renew|register|full|delta
                                                  requests over HTTP
@@ -44,6 +46,7 @@ public final class Main {
             case "dns" -> DnsCommand.run(rest);
             case "jmh" -> org.openjdk.jmh.Main.main(rest);
             case "load" -> LoadCommand.run(rest);
+            case "nacos" -> NacosCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);
             default -> {
                 System.err.print(USAGE);

@@ -45,7 +45,7 @@ public record ProcessUsage(long pid) {
     }
 
     /** Runs a {@code jcmd} command in the JVM and returns its output. */
-    private String jcmd(String... words) {
+    public String jcmd(String... words) {
         List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("jcmd"), String.valueOf(pid)));
         command.addAll(List.of(words));
         return TestProcess.run(Duration.ofMinutes(1), command);

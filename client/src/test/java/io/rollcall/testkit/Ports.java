@@ -36,6 +36,14 @@ public final class Ports {
         return Stream.generate(Ports::free).limit(count).toList();
     }
 
+    /** Returns a free port, and also reserves the one {@code distance} above it. */
+    public static int freePair(int distance) {
+        return Stream.generate(Ports::free)
+                .filter(port -> port + distance < END && reserve("127.0.0.1", port + distance))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns a port that is free at the given loopback address. */
     public static int freeAt(String address) {
         SplittableRandom random = new SplittableRandom();

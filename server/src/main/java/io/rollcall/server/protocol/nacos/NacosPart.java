@@ -14,16 +14,16 @@ import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.ProblemMapper;
 import io.rollcall.server.protocol.nacos.grpc.GrpcPort;
 import io.rollcall.server.protocol.nacos.grpc.GrpcRequests;
-import io.rollcall.server.protocol.nacos.grpc.Sessions;
+import io.rollcall.server.protocol.nacos.grpc.GrpcSessions;
 import io.rollcall.server.protocol.nacos.http.LoginResource;
 import io.rollcall.server.protocol.nacos.http.NamingResource;
 import io.rollcall.server.protocol.nacos.http.NoConfigResource;
 import io.rollcall.server.protocol.nacos.http.UdpPush;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
-import io.rollcall.server.protocol.nacos.naming.Listings;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.Naming;
+import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.protocol.nacos.push.PushHub;
 import io.rollcall.server.registry.view.ChangeFeed;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class NacosPart implements Feature.Part {
     private final Loop loop;
     private final PushHub hub;
     private final ConnectionLeases leases;
-    private final Sessions sessions;
+    private final GrpcSessions sessions;
     private final GrpcRequests requests;
     private final GrpcPort grpc;
     private final UdpPush udp;
@@ -75,11 +75,11 @@ public final class NacosPart implements Feature.Part {
         loop = environment.loop("nacos-push");
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming = new Naming(node.registry(), environment.wall(), access == null ? null : access.audit());
-        Listings listings = new Listings(node.reader(), environment.wall(), node.budget());
+        ServiceListings listings = new ServiceListings(node.reader(), environment.wall(), node.budget());
         Logins logins = new Logins(config, access, environment.wall(), environment.random());
         hub = new PushHub(config, listings, memory, node.core().watches(), loop);
         leases = new ConnectionLeases(naming, memory, loop);
-        sessions = new Sessions(config, leases, hub, logins, node.http().connections(), memory);
+        sessions = new GrpcSessions(config, leases, hub, logins, node.http().connections(), memory);
         requests = new GrpcRequests(config, naming, listings, logins, sessions, node::mayBeRead);
         grpc = new GrpcPort(
                 config, sessions, requests, node.budget(), node.http().connections());
@@ -103,8 +103,8 @@ public final class NacosPart implements Feature.Part {
         udp.start(bind, network);
         listen(bind, network);
         every(Duration.ofSeconds(1), hub::tick);
-        every(Sessions.TICK, sessions::tick);
-        every(Sessions.TICK, udp::expire);
+        every(GrpcSessions.TICK, sessions::tick);
+        every(GrpcSessions.TICK, udp::expire);
         log.info("Nacos clients can use port {}, and gRPC at port {}", port(), port() + NacosFeature.GRPC_OFFSET);
     }
 

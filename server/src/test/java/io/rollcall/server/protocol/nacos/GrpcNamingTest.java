@@ -31,7 +31,7 @@ class GrpcNamingTest {
     }
 
     private static JsonNode eurekaView(String path) {
-        return NODE.steered.getJson("/eureka/" + path).expect(200).json();
+        return NODE.local.getJson("/eureka/" + path).expect(200).json();
     }
 
     private static String eurekaStatus(String app) {
@@ -51,7 +51,7 @@ class GrpcNamingTest {
 
     @Test
     void a_nacos_client_finds_a_eureka_instance_in_the_spelling_of_its_request() {
-        NODE.steered.register(Instance.of("cart", "one", "cart.example", "10.0.0.2", new Port(81, true)));
+        NODE.local.register(Instance.of("cart", "one", "cart.example", "10.0.0.2", new Port(81, true)));
 
         JsonNode service = client.query("Cart", "");
 
@@ -139,18 +139,18 @@ class GrpcNamingTest {
     @Test
     void an_override_hides_an_instance_also_after_it_has_registered_again() {
         client.register("held-back", 1, "");
-        NODE.steered.override(NacosNode.key("held-back", 1), InstanceStatus.OUT_OF_SERVICE);
+        NODE.local.override(NacosNode.key("held-back", 1), InstanceStatus.OUT_OF_SERVICE);
 
         client.register("held-back", 1, "'weight':3");
         assertThat(ports(client.query("held-back", ""))).isEmpty();
 
-        NODE.steered.clearOverride(NacosNode.key("held-back", 1), InstanceStatus.UP);
+        NODE.local.clearOverride(NacosNode.key("held-back", 1), InstanceStatus.UP);
         assertThat(client.query("held-back", "").at("/hosts/0/weight").asInt()).isEqualTo(3);
     }
 
     @Test
     void an_application_that_registers_by_both_protocols_is_one_host_for_nacos_and_two_for_eureka() {
-        NODE.steered.register(Instance.of("both", "both:1", "both.example", "10.0.0.1", new Port(1, true)));
+        NODE.local.register(Instance.of("both", "both:1", "both.example", "10.0.0.1", new Port(1, true)));
         client.register("both", 1, "");
 
         assertThat(ports(client.query("both", ""))).containsExactly(1);
@@ -162,7 +162,7 @@ class GrpcNamingTest {
         String persistent = "'instance':" + instance(5432, "'ephemeral':false");
         succeeded(client.ask("PersistentInstanceRequest", "db", "'type':'registerInstance'," + persistent));
 
-        assertThat(NODE.steered.registry.entry(NacosNode.key("db", 5432))).isNotNull();
+        assertThat(NODE.local.registry.entry(NacosNode.key("db", 5432))).isNotNull();
         assertThat(client.query("db", "").at("/hosts/0/ephemeral").asBoolean(true))
                 .isFalse();
         assertThat(client.query("db", "").at("/hosts/0/metadata")).isEmpty();
@@ -256,13 +256,11 @@ class GrpcNamingTest {
         client.register("story", 1, "");
         client.ask("MadeUpRequest", "{}");
 
-        assertThat(NODE.steered.get("/metrics").text())
+        assertThat(NODE.local.get("/metrics").text())
                 .contains("registry_nacos_requests_total{error=\"0\",type=\"InstanceRequest\"}")
                 .contains("registry_nacos_requests_total{error=\"302\",type=\"other\"}")
                 .doesNotContain("MadeUp");
-        assertThat(NODE.steered
-                        .get("/api/v1/instances/STORY/10.0.0.1:1/history")
-                        .text())
+        assertThat(NODE.local.get("/api/v1/instances/STORY/10.0.0.1:1/history").text())
                 .contains("127.0.0.1 over Nacos");
     }
 }

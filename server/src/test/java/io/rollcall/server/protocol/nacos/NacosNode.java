@@ -12,11 +12,12 @@ import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** A node in virtual time with the Nacos protocol, and the clients of a test. As a target, it is the Nacos API v1. */
 final class NacosNode implements HttpTarget, AutoCloseable {
-    final LocalNode steered;
+    final LocalNode local;
     private final List<GrpcClient> clients = new ArrayList<>();
 
     NacosNode(String... settings) {
@@ -24,13 +25,17 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     NacosNode(long heapBytes, String... settings) {
-        steered = LocalNode.withHeap(
-                heapBytes,
-                Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings)).toArray(String[]::new));
+        this(LocalNode.with(Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings))
+                        .toArray(String[]::new))
+                .heap(heapBytes));
+    }
+
+    NacosNode(LocalNode.Setup setup) {
+        local = setup.start();
     }
 
     int port() {
-        return steered.node.part(NacosPart.class).port();
+        return local.node.part(NacosPart.class).port();
     }
 
     @Override
@@ -66,7 +71,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
         eventually(() -> connections() == count);
     }
 
-    static void eventually(java.util.concurrent.Callable<Boolean> condition) {
+    static void eventually(Callable<Boolean> condition) {
         await().atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
@@ -79,7 +84,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
 
     int gauge(String name) {
         MetricPage page = new MetricPage();
-        steered.node.part(NacosPart.class).metrics(page);
+        local.node.part(NacosPart.class).metrics(page);
         return (int) ((GaugeDataPointSnapshot) page.declared(name).samples().get(0)).getValue();
     }
 
@@ -87,12 +92,12 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     void pass(int seconds, GrpcClient... alive) {
         for (int left = seconds; left > 0; left -= 5) {
             Stream.of(alive).forEach(GrpcClient::healthCheck);
-            steered.pass(Duration.ofSeconds(Math.min(5, left)));
+            local.pass(Duration.ofSeconds(Math.min(5, left)));
         }
     }
 
     List<String> ids(String application) {
-        return steered.node.reader().endpoints(Namespace.PUBLIC, application).stream()
+        return local.node.reader().endpoints(Namespace.PUBLIC, application).stream()
                 .map(Endpoint::id)
                 .toList();
     }
@@ -104,6 +109,6 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     @Override
     public void close() {
         clients.forEach(GrpcClient::close);
-        steered.close();
+        local.close();
     }
 }

@@ -21,7 +21,7 @@ final class CallMemory extends ServerStreamTracer {
     private static final int CALL_BYTES = 2_048;
 
     private final HeapBudget budget;
-    private @Nullable Session session;
+    private @Nullable GrpcSession session;
     private long bytes;
 
     /** The part of {@link #bytes} that stays between messages. */
@@ -35,7 +35,7 @@ final class CallMemory extends ServerStreamTracer {
 
     @Override
     public synchronized void serverCallStarted(ServerCallInfo<?, ?> call) {
-        session = call.getAttributes().get(Session.KEY);
+        session = call.getAttributes().get(GrpcSession.KEY);
         // The heap of a session includes its one stream.
         callBytes = call.getMethodDescriptor().equals(Payload.STREAM) ? 0 : CALL_BYTES;
         hold(callBytes);

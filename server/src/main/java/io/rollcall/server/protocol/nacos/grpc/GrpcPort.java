@@ -54,14 +54,14 @@ public final class GrpcPort {
     private static final Duration MOVE_TIME = Duration.ofSeconds(2);
 
     private final Config config;
-    private final Sessions sessions;
+    private final GrpcSessions sessions;
     private final GrpcRequests requests;
     private final HeapBudget budget;
     private final Connections connections;
     private @Nullable Server server;
 
     public GrpcPort(
-            Config config, Sessions sessions, GrpcRequests requests, HeapBudget budget, Connections connections) {
+            Config config, GrpcSessions sessions, GrpcRequests requests, HeapBudget budget, Connections connections) {
         this.config = config;
         this.sessions = sessions;
         this.requests = requests;
@@ -98,13 +98,13 @@ public final class GrpcPort {
     }
 
     private interface Calls {
-        ServerCall.Listener<byte[]> begin(ServerCall<byte[], byte[]> call, Session session);
+        ServerCall.Listener<byte[]> begin(ServerCall<byte[], byte[]> call, GrpcSession session);
     }
 
     private static ServerServiceDefinition service(MethodDescriptor<byte[], byte[]> method, Calls calls) {
         return ServerServiceDefinition.builder(Objects.requireNonNull(method.getServiceName()))
                 .addMethod(method, (call, headers) -> {
-                    Session session = call.getAttributes().get(Session.KEY);
+                    GrpcSession session = call.getAttributes().get(GrpcSession.KEY);
                     // Without a session, the socket is closed already.
                     return session == null ? new ServerCall.Listener<>() {} : calls.begin(call, session);
                 })
@@ -129,7 +129,7 @@ public final class GrpcPort {
     }
 
     private final class SocketEvents extends ChannelInboundHandlerAdapter {
-        private @Nullable Session session;
+        private @Nullable GrpcSession session;
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
@@ -165,11 +165,11 @@ public final class GrpcPort {
     private final class SessionFinder extends ServerTransportFilter {
         @Override
         public Attributes transportReady(Attributes transport) {
-            Session session = sessions.find(new Session.Ends(
+            GrpcSession session = sessions.find(new GrpcSession.Ends(
                     transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
             return session == null
                     ? transport
-                    : transport.toBuilder().set(Session.KEY, session).build();
+                    : transport.toBuilder().set(GrpcSession.KEY, session).build();
         }
     }
 

@@ -9,12 +9,12 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
-import io.rollcall.server.protocol.nacos.naming.Listings;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.registry.Caller;
 import java.util.Collections;
@@ -34,9 +34,9 @@ public final class GrpcRequests {
 
     private final Config config;
     private final Naming naming;
-    private final Listings listings;
+    private final ServiceListings listings;
     private final Logins logins;
-    private final Sessions sessions;
+    private final GrpcSessions sessions;
     private final BooleanSupplier mayBeRead;
 
     /** Persistent changes that may wait for the log. */
@@ -59,7 +59,7 @@ public final class GrpcRequests {
     private final Map<Result, LongAdder> counts = new ConcurrentHashMap<>();
 
     private interface Handler {
-        CompletableFuture<byte[]> answer(Session session, Fields request, Caller caller);
+        CompletableFuture<byte[]> answer(GrpcSession session, Fields request, Caller caller);
     }
 
     /** A kind of answer. Requests that this node does not know have the type {@code other}. */
@@ -68,9 +68,9 @@ public final class GrpcRequests {
     public GrpcRequests(
             Config config,
             Naming naming,
-            Listings listings,
+            ServiceListings listings,
             Logins logins,
-            Sessions sessions,
+            GrpcSessions sessions,
             BooleanSupplier mayBeRead) {
         this.config = config;
         this.naming = naming;
@@ -82,7 +82,7 @@ public final class GrpcRequests {
     }
 
     /** The result is never a failure: a refusal is a message too. */
-    CompletableFuture<byte[]> answer(Session session, byte[] message) {
+    CompletableFuture<byte[]> answer(GrpcSession session, byte[] message) {
         String type = "other";
         CompletableFuture<byte[]> answer;
         try {
@@ -107,7 +107,7 @@ public final class GrpcRequests {
         });
     }
 
-    private CompletableFuture<byte[]> dispatch(Session session, Payload payload, @Nullable Handler handler) {
+    private CompletableFuture<byte[]> dispatch(GrpcSession session, Payload payload, @Nullable Handler handler) {
         if (!mayBeRead.getAsBoolean()) {
             throw new NacosException(Code.NOT_READY, "this node has not learned yet what the others know; ask another");
         }
@@ -143,7 +143,7 @@ public final class GrpcRequests {
         return Service.parse(request.text("namespace"), request.text("groupName"), request.text("serviceName"));
     }
 
-    private CompletableFuture<byte[]> instance(Session session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> instance(GrpcSession session, Fields request, Caller caller) {
         Service service = service(request);
         NacosInstance instance = NacosJson.read(request.object("instance"));
         String type = request.text("type");
@@ -179,7 +179,7 @@ public final class GrpcRequests {
                 .thenApply(done -> answer);
     }
 
-    private CompletableFuture<byte[]> batch(Session session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> batch(GrpcSession session, Fields request, Caller caller) {
         List<NacosInstance> instances =
                 request.objects("instances").stream().map(NacosJson::read).toList();
         if (!instances.stream().allMatch(NacosInstance::ephemeral)) {
@@ -189,7 +189,7 @@ public final class GrpcRequests {
         return completedFuture(Messages.BATCH_REGISTERED);
     }
 
-    private CompletableFuture<byte[]> subscribe(Session session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> subscribe(GrpcSession session, Fields request, Caller caller) {
         ServiceQuery query = new ServiceQuery(service(request), request.text("clusters"), false, false);
         naming.requireRightToRead(caller, query.service().namespace());
         if (request.flag("subscribe", true)) {
@@ -199,7 +199,7 @@ public final class GrpcRequests {
         return completedFuture(Messages.subscribed(listings.of(query)));
     }
 
-    private CompletableFuture<byte[]> query(Session session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> query(GrpcSession session, Fields request, Caller caller) {
         ServiceQuery query =
                 new ServiceQuery(service(request), request.text("cluster"), request.flag("healthyOnly", false), false);
         naming.requireRightToRead(caller, query.service().namespace());
@@ -207,7 +207,7 @@ public final class GrpcRequests {
         return completedFuture(Messages.queried(listings.of(query)));
     }
 
-    private CompletableFuture<byte[]> list(Session session, Fields request, Caller caller) {
+    private CompletableFuture<byte[]> list(GrpcSession session, Fields request, Caller caller) {
         var namespace = Service.namespace(request.text("namespace"));
         naming.requireRightToRead(caller, namespace);
         return completedFuture(Messages.services(listings.services(namespace, request)));

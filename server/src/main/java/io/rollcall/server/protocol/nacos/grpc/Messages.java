@@ -3,10 +3,10 @@ package io.rollcall.server.protocol.nacos.grpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rollcall.client.wire.Json;
-import io.rollcall.server.protocol.nacos.naming.Listing;
-import io.rollcall.server.protocol.nacos.naming.Listings;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
+import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.registry.format.JsonBytes;
 import java.util.stream.Collectors;
 
@@ -59,21 +59,21 @@ final class Messages {
                         + quoted(refusal.getMessage()));
     }
 
-    static byte[] services(Listings.ServicePage page) {
+    static byte[] services(ServiceListings.ServicePage page) {
         String names = page.names().stream().map(Messages::quoted).collect(Collectors.joining(","));
         return message(
                 "ServiceListResponse", SUCCESS + ",\"count\":" + page.count() + ",\"serviceNames\":[" + names + "]");
     }
 
-    static byte[] subscribed(Listing listing) {
+    static byte[] subscribed(ServiceListing listing) {
         return withListing("SubscribeServiceResponse", SUCCESS, listing);
     }
 
-    static byte[] queried(Listing listing) {
+    static byte[] queried(ServiceListing listing) {
         return withListing("QueryServiceResponse", SUCCESS, listing);
     }
 
-    static byte[] push(long id, Service service, Listing listing) {
+    static byte[] push(long id, Service service, ServiceListing listing) {
         String fields = "\"requestId\":\"" + id + "\",\"module\":\"naming\",\"namespace\":"
                 + quoted(service.namespace().name()) + ",\"groupName\":"
                 + quoted(service.name().group())
@@ -81,7 +81,7 @@ final class Messages {
         return withListing("NotifySubscriberRequest", fields, listing);
     }
 
-    private static byte[] withListing(String type, String fields, Listing listing) {
+    private static byte[] withListing(String type, String fields, ServiceListing listing) {
         byte[] head = ("{" + fields + ",\"serviceInfo\":").getBytes(UTF_8);
         JsonBytes json = new JsonBytes(head.length + listing.length()).add(head);
         return new Payload(

@@ -11,11 +11,11 @@ final class StreamCall extends ServerCall.Listener<byte[]> {
     private static final int LONGEST_MESSAGE = 65_536;
 
     private final ServerCall<byte[], byte[]> call;
-    private final Session session;
-    private final Sessions sessions;
+    private final GrpcSession session;
+    private final GrpcSessions sessions;
     private boolean hasEnded;
 
-    StreamCall(ServerCall<byte[], byte[]> call, Session session, Sessions sessions) {
+    StreamCall(ServerCall<byte[], byte[]> call, GrpcSession session, GrpcSessions sessions) {
         this.call = call;
         this.session = session;
         this.sessions = sessions;

@@ -14,14 +14,14 @@ final class UnaryCall extends ServerCall.Listener<byte[]> {
     private static final int SHORT_BYTES = 1_024;
 
     private final ServerCall<byte[], byte[]> call;
-    private final Session session;
+    private final GrpcSession session;
     private final GrpcRequests requests;
     private final HeapBudget budget;
     private boolean hasRequest;
     private boolean isAnswered;
     private int unreadBytes;
 
-    UnaryCall(ServerCall<byte[], byte[]> call, Session session, GrpcRequests requests, HeapBudget budget) {
+    UnaryCall(ServerCall<byte[], byte[]> call, GrpcSession session, GrpcRequests requests, HeapBudget budget) {
         this.call = call;
         this.session = session;
         this.requests = requests;

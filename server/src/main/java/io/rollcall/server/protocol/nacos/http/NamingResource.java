@@ -13,12 +13,12 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
-import io.rollcall.server.protocol.nacos.naming.Listing;
-import io.rollcall.server.protocol.nacos.naming.Listings;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.Naming;
 import io.rollcall.server.protocol.nacos.naming.Service;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
+import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.format.JsonBytes;
@@ -43,7 +43,7 @@ import org.glassfish.grizzly.http.server.Request;
  * anyone, and {@link #asCaller} finds the caller whose rights the registry checks.
  */
 @Path("nacos/v1/ns")
-public record NamingResource(Naming naming, Listings listings, Logins logins, UdpPush udp, Pollers pollers) {
+public record NamingResource(Naming naming, ServiceListings listings, Logins logins, UdpPush udp, Pollers pollers) {
     /** The interval at which a client without pushes polls. */
     private static final int POLL_MILLIS = 3_000;
 
@@ -135,7 +135,7 @@ public record NamingResource(Naming naming, Listings listings, Logins logins, Ud
         });
     }
 
-    private static Response listing(Listing listing, int cacheMillis) {
+    private static Response listing(ServiceListing listing, int cacheMillis) {
         return json(
                 listing.writeTo(new JsonBytes(listing.length()), cacheMillis).toArray());
     }
@@ -163,7 +163,7 @@ public record NamingResource(Naming naming, Listings listings, Logins logins, Ud
         return asCaller(request, NO_BODY, (fields, caller) -> {
             Namespace namespace = Service.namespace(fields.text("namespaceId"));
             naming.requireRightToRead(caller, namespace);
-            Listings.ServicePage page = listings.services(namespace, fields);
+            ServiceListings.ServicePage page = listings.services(namespace, fields);
             return completedFuture(json(json -> {
                 json.writeNumberField("count", page.count());
                 json.writeFieldName("doms");

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.nacos.http;
 
 import io.rollcall.client.wire.Json;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
-import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
 import io.rollcall.server.protocol.nacos.push.PushHub;
@@ -70,8 +70,8 @@ public final class UdpPush {
      *
      * @param target must have the address that the request came from, or anybody could aim the node's traffic at others
      */
-    Listing subscribe(InetSocketAddress target, ServiceQuery query) {
-        AtomicReference<Listing> listing = new AtomicReference<>();
+    ServiceListing subscribe(InetSocketAddress target, ServiceQuery query) {
+        AtomicReference<ServiceListing> listing = new AtomicReference<>();
         subscribers.compute(target, (unused, known) -> {
             Subscriber subscriber = known == null || known.isClosed() ? hub.subscriber(new Target(target)) : known;
             listing.set(subscriber.subscribe(query));
@@ -105,7 +105,7 @@ public final class UdpPush {
         }
 
         @Override
-        public void push(long id, ServiceQuery query, Listing listing) {
+        public void push(long id, ServiceQuery query, ServiceListing listing) {
             byte[] datagram = datagram(id, listing);
             Channel channel = socket;
             if (channel != null && datagram.length <= LARGEST_DATAGRAM) {
@@ -120,7 +120,7 @@ public final class UdpPush {
         }
     }
 
-    private static byte[] datagram(long id, Listing listing) {
+    private static byte[] datagram(long id, ServiceListing listing) {
         JsonBytes service = listing.writeTo(new JsonBytes(listing.length()), CACHE_MILLIS);
         byte[] plain = Json.write(json -> {
             json.writeStartObject();

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.nacos.push;
 
-import io.rollcall.server.protocol.nacos.naming.Listing;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import java.net.InetAddress;
 
@@ -12,7 +12,7 @@ public interface PushChannel {
     boolean isReady();
 
     /** Sends a listing. The client repeats {@code id} in its acknowledgement. */
-    void push(long id, ServiceQuery query, Listing listing);
+    void push(long id, ServiceQuery query, ServiceListing listing);
 
     /** The client has acknowledged nothing for {@code limits.watcher-lag}, and has lost its subscriptions. */
     void disconnect();

@@ -8,8 +8,8 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
-import io.rollcall.server.protocol.nacos.naming.Listings;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.naming.ServiceListings;
 import io.rollcall.server.protocol.nacos.push.Subscriber.Subscription;
 import io.rollcall.server.registry.watch.Audience;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -34,7 +34,7 @@ public final class PushHub implements Audience {
     /** Wait of a push for which the heap budget has no room. */
     private static final Duration RETRY = Duration.ofMillis(50);
 
-    final Listings listings;
+    final ServiceListings listings;
     final ClientMemory memory;
     private final Loop loop;
     private final WatchHub watches;
@@ -56,7 +56,7 @@ public final class PushHub implements Audience {
     private final LongAdder pushes = new LongAdder();
     private final LongAdder lagged = new LongAdder();
 
-    public PushHub(Config config, Listings listings, ClientMemory memory, WatchHub watches, Loop loop) {
+    public PushHub(Config config, ServiceListings listings, ClientMemory memory, WatchHub watches, Loop loop) {
         this.lagTicks = config.get(Keys.LIMIT_WATCHER_LAG).toSeconds();
         this.watches = watches;
         this.listings = listings;

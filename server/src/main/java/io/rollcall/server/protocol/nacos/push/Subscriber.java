@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.nacos.push;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.nacos.naming.Listing;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -79,13 +79,13 @@ public final class Subscriber {
      *
      * @throws NacosException if a limit refuses it
      */
-    public synchronized Listing subscribe(ServiceQuery query) {
+    public synchronized ServiceListing subscribe(ServiceQuery query) {
         Subscription subscription = subscriptions.get(query);
         if (subscription == null) {
             subscription = add(query);
         }
         // Read after the subscription exists, so that no change falls between them.
-        Listing listing = hub.listings.of(query);
+        ServiceListing listing = hub.listings.of(query);
         settle(subscription);
         subscription.sentDigest = listing.digest();
         subscription.subscribedAt = ticks;
@@ -172,7 +172,7 @@ public final class Subscriber {
         if (subscription.pushId != 0 || !channel.isReady()) {
             return false;
         }
-        Listing listing = hub.listings.of(subscription.query);
+        ServiceListing listing = hub.listings.of(subscription.query);
         if (listing.digest() == subscription.sentDigest && !subscription.isInDoubt) {
             return true;
         }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * Admits gRPC connections within the limits, renews their leases, and ends those that fall silent. Thread-safe. Times
  * are counted in ticks, so a pause of the node ends no connection.
  */
-public final class Sessions {
-    private static final Logger log = LoggerFactory.getLogger(Sessions.class);
+public final class GrpcSessions {
+    private static final Logger log = LoggerFactory.getLogger(GrpcSessions.class);
 
     /** The interval at which {@link #tick} must be called. Idle clients send a health check as often. */
     public static final Duration TICK = Duration.ofSeconds(5);
@@ -52,15 +53,18 @@ public final class Sessions {
     private final ClientMemory memory;
     private final int sessionBytes;
     private final long bodyTicks;
-    private final Map<Session.Ends, Session> open = new ConcurrentHashMap<>();
+    private final Map<GrpcSession.Ends, GrpcSession> open = new ConcurrentHashMap<>();
 
     /** The oldest first. Guarded by itself. */
-    private final Set<Session> anonymous = new LinkedHashSet<>();
+    private final Set<GrpcSession> anonymous = new LinkedHashSet<>();
+
+    /** Includes connections whose end is still being processed. */
+    private final AtomicInteger count = new AtomicInteger();
 
     private final CompletableFuture<Void> allMoved = new CompletableFuture<>();
     private volatile boolean isStopping;
 
-    public Sessions(
+    public GrpcSessions(
             Config config,
             ConnectionLeases leases,
             PushHub hub,
@@ -78,8 +82,8 @@ public final class Sessions {
 
     /** Null if the connection must be closed. */
     @Nullable
-    Session admit(ChannelHandlerContext socket) {
-        Session session = new Session(socket, leases.open(), hub);
+    GrpcSession admit(ChannelHandlerContext socket) {
+        GrpcSession session = new GrpcSession(socket, leases.open(), hub);
         if (isStopping || !limits.tryOpen(session.address())) {
             return null;
         }
@@ -94,6 +98,7 @@ public final class Sessions {
         // The client may have used the same port again before the end of its last connection was processed.
         Optional.ofNullable(open.get(session.ends)).ifPresent(this::closed);
         open.put(session.ends, session);
+        count.incrementAndGet();
         return session;
     }
 
@@ -101,7 +106,7 @@ public final class Sessions {
     private boolean takeRoom() {
         long maxAnonymous = memory.budget().limitBytes() / 100 * ANONYMOUS_PERCENT / sessionBytes;
         while (true) {
-            Session oldest;
+            GrpcSession oldest;
             synchronized (anonymous) {
                 if (anonymous.size() <= maxAnonymous && memory.tryTake(sessionBytes)) {
                     return true;
@@ -118,31 +123,31 @@ public final class Sessions {
     }
 
     @Nullable
-    Session find(Session.Ends ends) {
+    GrpcSession find(GrpcSession.Ends ends) {
         return open.get(ends);
     }
 
-    void setUp(Session session, ServerCall<byte[], byte[]> stream) {
+    void setUp(GrpcSession session, ServerCall<byte[], byte[]> stream) {
         session.setUp(stream);
         if (logins.admitsAnonymous()) {
             leaveAnonymous(session);
         }
     }
 
-    void loggedIn(Session session, Logins.Login login) {
+    void loggedIn(GrpcSession session, Logins.Login login) {
         if (login.line() != null && session.lines.add(login.line())) {
             leaveAnonymous(session);
         }
     }
 
-    private void leaveAnonymous(Session session) {
+    private void leaveAnonymous(GrpcSession session) {
         synchronized (anonymous) {
             anonymous.remove(session);
         }
     }
 
     /** Idempotent. */
-    void closed(Session session) {
+    void closed(GrpcSession session) {
         if (!open.remove(session.ends, session)) {
             return;
         }
@@ -155,7 +160,7 @@ public final class Sessions {
         }
         memory.giveBack(sessionBytes);
         limits.closed(session.address());
-        if (isStopping && open.isEmpty()) {
+        if (count.decrementAndGet() == 0 && isStopping) {
             allMoved.complete(null);
         }
     }
@@ -164,7 +169,7 @@ public final class Sessions {
         open.values().forEach(this::tick);
     }
 
-    private void tick(Session session) {
+    private void tick(GrpcSession session) {
         int silent = session.silentTicks.incrementAndGet();
         int age = session.ageTicks.incrementAndGet();
         boolean isReceiving = session.callBytes.get() > CallMemory.USUAL_BYTES;
@@ -186,7 +191,7 @@ public final class Sessions {
     /** Asks all clients to move, and completes when they have left. Their instances stay: the clients are alive. */
     CompletableFuture<Void> askToMove() {
         isStopping = true;
-        for (Session session : open.values()) {
+        for (GrpcSession session : open.values()) {
             if (session.isSetUp()) {
                 session.send(Messages.RESET);
             } else {
@@ -200,10 +205,10 @@ public final class Sessions {
     }
 
     void disconnectAll() {
-        open.values().forEach(Session::disconnect);
+        open.values().forEach(GrpcSession::disconnect);
     }
 
     public int count() {
-        return open.size();
+        return count.get();
     }
 }

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the reads of Nacos clients. Each change of a service renders each of its queries once. Thread-safe. */
-public final class Listings {
+public final class ServiceListings {
     /** Part of the heap budget for rendered listings: half of what is guaranteed to cached answers. */
     private static final int BUDGET_PERCENT = 3;
 
@@ -40,12 +40,12 @@ public final class Listings {
     private final Cache<ServiceQuery, Rendered> rendered;
 
     /** The next listing needs the last one for its time. The reference is weak, so that no outdated view stays in memory. */
-    private record Rendered(WeakReference<List<Endpoint>> source, Listing listing) {}
+    private record Rendered(WeakReference<List<Endpoint>> source, ServiceListing listing) {}
 
     /** One page of the services of a group, and the number of all. */
     public record ServicePage(int count, List<String> names) {}
 
-    public Listings(RegistryReader reader, InstantSource wall, HeapBudget budget) {
+    public ServiceListings(RegistryReader reader, InstantSource wall, HeapBudget budget) {
         this.reader = reader;
         this.wall = wall;
         AtomicLong bytes = new AtomicLong();
@@ -66,7 +66,7 @@ public final class Listings {
     }
 
     /** A listing has a later time than each earlier listing with other content. */
-    public Listing of(ServiceQuery query) {
+    public ServiceListing of(ServiceQuery query) {
         // Read before the instances: a change that this answer misses then gets a later time.
         long now = millis();
         Rendered known = rendered.getIfPresent(query);
@@ -92,10 +92,10 @@ public final class Listings {
         }
         byte[] fields = fields(query, source);
         long digest = digest(fields);
-        Listing last = before == null ? null : before.listing();
-        Listing listing = last != null && last.digest() == digest
+        ServiceListing last = before == null ? null : before.listing();
+        ServiceListing listing = last != null && last.digest() == digest
                 ? last
-                : new Listing(fields, digest, Math.max(millis(), last == null ? 0 : last.refTime()) + 1);
+                : new ServiceListing(fields, digest, Math.max(millis(), last == null ? 0 : last.refTime()) + 1);
         return new Rendered(new WeakReference<>(source), listing);
     }
 

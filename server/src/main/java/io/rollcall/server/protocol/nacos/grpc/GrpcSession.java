@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.nacos.grpc;
 
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.protocol.nacos.lease.ConnectionInstances;
-import io.rollcall.server.protocol.nacos.naming.Listing;
 import io.rollcall.server.protocol.nacos.naming.Logins;
+import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
 import io.rollcall.server.protocol.nacos.push.PushHub;
@@ -26,8 +26,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
 /** One connection of a gRPC client, with its instances and subscriptions. Thread-safe. */
-final class Session implements PushChannel {
-    static final Attributes.Key<Session> KEY = Attributes.Key.create("nacos-session");
+final class GrpcSession implements PushChannel {
+    static final Attributes.Key<GrpcSession> KEY = Attributes.Key.create("nacos-session");
 
     /** The addresses of both ends, which identify a connection. */
     record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
@@ -42,7 +42,7 @@ final class Session implements PushChannel {
     /** Heap of the calls that are open, and of the messages that have not arrived completely. */
     final AtomicLong callBytes = new AtomicLong();
 
-    /** The ticks of {@link Sessions} since the last message, since the start, and with much in {@link #callBytes}. */
+    /** The ticks of {@link GrpcSessions} since the last message, since the start, and with much in {@link #callBytes}. */
     final AtomicInteger silentTicks = new AtomicInteger();
 
     final AtomicInteger ageTicks = new AtomicInteger();
@@ -56,7 +56,7 @@ final class Session implements PushChannel {
     /** Null until the set-up has arrived. Writes are guarded by this. */
     private volatile @Nullable ServerCall<byte[], byte[]> stream;
 
-    Session(ChannelHandlerContext socket, ConnectionInstances instances, PushHub hub) {
+    GrpcSession(ChannelHandlerContext socket, ConnectionInstances instances, PushHub hub) {
         this.socket = socket;
         this.instances = instances;
         ends = new Ends(socket.channel().remoteAddress(), socket.channel().localAddress());
@@ -113,7 +113,7 @@ final class Session implements PushChannel {
     }
 
     @Override
-    public void push(long id, ServiceQuery query, Listing listing) {
+    public void push(long id, ServiceQuery query, ServiceListing listing) {
         send(Messages.push(id, query.service(), listing));
     }
 

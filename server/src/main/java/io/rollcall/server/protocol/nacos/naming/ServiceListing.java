@@ -3,21 +3,21 @@ package io.rollcall.server.protocol.nacos.naming;
 import io.rollcall.server.registry.format.JsonBytes;
 
 /** The answer to a {@link ServiceQuery}. Immutable. */
-public final class Listing {
+public final class ServiceListing {
     private final byte[] fields;
     private final long digest;
     private final long refTime;
 
     /** @param fields a JSON object without its closing brace; not copied */
-    Listing(byte[] fields, long digest, long refTime) {
+    ServiceListing(byte[] fields, long digest, long refTime) {
         this.fields = fields;
         this.digest = digest;
         this.refTime = refTime;
     }
 
     /** The same content with a time that is at least {@code millis}. */
-    Listing at(long millis) {
-        return millis <= refTime ? this : new Listing(fields, digest, millis);
+    ServiceListing at(long millis) {
+        return millis <= refTime ? this : new ServiceListing(fields, digest, millis);
     }
 
     /** Equal for equal content. */

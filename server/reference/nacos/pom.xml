@@ -1,0 +1,157 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!--
+  The real Nacos clients, which the system tests start in processes of their own: the class path of a Spring Cloud
+  Alibaba application with the client 3.0.3, and the jars that replace that client by older ones.
+
+  Like the module above it, it has no parent and no code, so that none of its jars reaches Rollcall or its other tests.
+-->
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.rollcall</groupId>
+  <artifactId>rollcall-reference-nacos</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <name>Rollcall reference clients of Nacos</name>
+
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-dependencies</artifactId>
+        <version>3.5.16</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.cloud</groupId>
+        <artifactId>spring-cloud-dependencies</artifactId>
+        <version>2025.0.1</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.alibaba.cloud</groupId>
+        <artifactId>spring-cloud-alibaba-dependencies</artifactId>
+        <version>2025.0.0.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
+  <dependencies>
+    <dependency>
+      <groupId>com.alibaba.cloud</groupId>
+      <artifactId>spring-cloud-starter-alibaba-nacos-discovery</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-starter-loadbalancer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
+    </dependency>
+    <!-- What only the older clients need. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents</groupId>
+      <artifactId>httpasyncclient</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.reflections</groupId>
+      <artifactId>reflections</artifactId>
+      <version>0.9.11</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>30.1-jre</version>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.7</version>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/alibaba.classpath</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>older-clients</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/clients</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client</artifactId>
+                  <version>1.4.8</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-common</artifactId>
+                  <version>1.4.8</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-api</artifactId>
+                  <version>1.4.8</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client</artifactId>
+                  <version>2.0.4</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-client</artifactId>
+                  <version>2.5.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-auth-plugin</artifactId>
+                  <version>2.5.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alibaba.nacos</groupId>
+                  <artifactId>nacos-encryption-plugin</artifactId>
+                  <version>2.5.1</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Has nothing to do here; named so that `mvn spotless:apply` works from the top. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>2.46.1</version>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,154 @@
+package io.rollcall.server.protocol.nacos;
+
+import static io.rollcall.server.protocol.nacos.GrpcClient.instance;
+import static io.rollcall.server.protocol.nacos.GrpcClient.succeeded;
+import static io.rollcall.server.protocol.nacos.NacosNode.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.Caller;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** How the instances of gRPC clients follow their connections. */
+class ConnectionLeaseTest {
+    private final NacosNode node = new NacosNode("shutdown.grace=10s");
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void a_live_connection_keeps_its_instances_and_a_closed_one_loses_them_after_the_time_to_reconnect() {
+        GrpcClient client = node.connect();
+        client.register("orders", 1, "");
+        succeeded(client.ask(
+                "PersistentInstanceRequest",
+                "db",
+                "'type':'registerInstance','instance':" + instance(2, "'ephemeral':false")));
+        node.pass(120, client);
+        assertThat(node.ids("ORDERS")).hasSize(1);
+
+        node.disconnect(List.of(client));
+        node.pass(4);
+        assertThat(node.ids("ORDERS")).hasSize(1);
+        node.pass(1);
+
+        assertThat(node.ids("ORDERS")).isEmpty();
+        assertThat(node.ids("DB")).hasSize(1);
+        assertThat(node.local.budget.used(Share.CONNECTIONS)).isZero();
+        assertThat(node.local.get("/api/v1/instances/ORDERS/10.0.0.1:1/history").text())
+                .contains("a Nacos connection that ended");
+    }
+
+    @Test
+    void a_client_that_moves_keeps_what_it_registers_again_and_subscribers_notice_nothing() {
+        GrpcClient before = node.connect();
+        before.register("orders", 1, "");
+        before.register("forgotten", 1, "");
+        before.register("deregistered", 1, "");
+        GrpcClient subscriber = node.connect();
+        subscriber.subscribe("orders");
+        GrpcClient after = node.connect();
+
+        node.disconnect(List.of(before));
+        node.pass(3, after, subscriber);
+        after.register("orders", 1, "");
+        after.deregister("deregistered", 1, "");
+        assertThat(node.ids("DEREGISTERED")).isEmpty();
+        node.pass(60, after, subscriber);
+
+        assertThat(node.ids("ORDERS")).hasSize(1);
+        assertThat(node.ids("FORGOTTEN")).isEmpty();
+        assertThat(subscriber.unread()).isEmpty();
+    }
+
+    @Test
+    void a_silent_client_is_asked_for_a_sign_of_life_and_then_loses_connection_and_lease() {
+        GrpcClient client = node.connect();
+        client.register("orders", 1, "");
+        node.pass(15);
+        client.next("ClientDetectionRequest");
+        client.send("ClientDetectionResponse", "{'requestId':'0'}");
+        client.healthCheck();
+        node.pass(25);
+        assertThat(node.connections()).isOne();
+
+        node.pass(5);
+        node.awaitConnections(0);
+        assertThat(node.ids("ORDERS")).hasSize(1);
+        node.pass(15);
+
+        assertThat(node.ids("ORDERS")).isEmpty();
+    }
+
+    @Test
+    void a_cancelled_instance_returns_only_when_its_client_is_heard_again() {
+        GrpcClient client = node.connect();
+        client.register("orders", 1, "'weight':2");
+        node.local.cancel(key("orders", 1));
+
+        node.pass(5);
+        client.next("ClientDetectionRequest");
+        assertThat(node.ids("ORDERS")).isEmpty();
+
+        assertThat(client.query("orders", "").at("/hosts/0/weight").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void an_instance_whose_override_was_removed_states_its_status_again() {
+        GrpcClient client = node.connect();
+        client.register("orders", 1, "");
+        node.local.override(key("orders", 1), InstanceStatus.OUT_OF_SERVICE);
+        node.local.clearOverride(key("orders", 1), InstanceStatus.UNKNOWN);
+
+        node.pass(10, client);
+
+        assertThat(node.local.held(key("orders", 1)).status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void many_connections_that_end_together_cancel_nothing_and_self_preservation_holds_their_instances() {
+        List<GrpcClient> clients = new ArrayList<>();
+        for (int port = 0; port < Integer.getInteger("nacos.connections", 20) + 5; port++) {
+            clients.add(node.connect());
+            clients.get(port).register("fleet", port, "");
+        }
+        List<GrpcClient> few = clients.subList(0, 5);
+        List<GrpcClient> many = clients.subList(5, clients.size());
+        node.disconnect(few);
+        node.pass(5);
+        assertThat(node.ids("FLEET")).hasSameSizeAs(many);
+
+        node.disconnect(many);
+        node.pass(40);
+
+        assertThat(node.ids("FLEET")).hasSameSizeAs(many);
+        assertThat(node.local.get("/metrics").text()).contains("registry_nacos_fault_disconnects_total " + many.size());
+        node.local.registry.releaseProtection(Namespace.PUBLIC, Caller.NODE);
+        node.pass(5);
+        assertThat(node.ids("FLEET")).isEmpty();
+    }
+
+    @Test
+    void a_stopping_node_asks_its_clients_to_move_and_cancels_nothing() {
+        GrpcClient client = node.connect();
+        client.register("orders", 1, "");
+
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(
+                node.local.node.part(NacosPart.class)::stopping, task -> new Thread(task).start());
+        client.next("ConnectResetRequest");
+        client.close();
+        stopped.join();
+        node.awaitConnections(0);
+        node.pass(20);
+
+        assertThat(node.ids("ORDERS")).hasSize(1);
+    }
+}

@@ -1,0 +1,153 @@
+package io.rollcall.server.protocol.nacos;
+
+import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
+import static io.rollcall.server.protocol.nacos.GrpcClient.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.testkit.HttpAnswer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Pushes on the stream of a connection. The tests share a node, and no service. */
+class GrpcPushTest {
+    private static final NacosNode NODE = new NacosNode("limits.watcher-lag=20s");
+    private static final String PUSH = "NotifySubscriberRequest";
+
+    private final GrpcClient client = NODE.connect();
+
+    @AfterEach
+    void clients_leave_nothing_behind() {
+        NODE.closeClients();
+        NacosNode.eventually(() -> NODE.gauge("registry_nacos_subscriptions") == 0);
+        assertThat(NODE.local.budget.used(Share.UNREAD_FRAMES)).isZero();
+    }
+
+    @AfterAll
+    static void stop() {
+        NODE.close();
+    }
+
+    private static InstanceKey registerByEureka(String app, int port) {
+        return NODE.local.register(Instance.of(app, "at-" + port, "host", "10.0.0.2", new Port(port, true)));
+    }
+
+    /** Subscribes, and lets the time pass in which a push could overtake the answer. */
+    private void subscribe(String service) {
+        client.subscribe(service);
+        NODE.pass(2);
+    }
+
+    @Test
+    void each_change_by_eureka_is_pushed_with_a_later_time_although_the_clock_stands_still() {
+        long answered = client.subscribe("Orders").path("lastRefTime").asLong();
+
+        InstanceKey key = registerByEureka("orders", 1);
+        JsonNode added = client.nextPush();
+        NODE.local.cancel(key);
+        JsonNode removed = client.nextPush();
+
+        assertThat(added.path("name").asText()).isEqualTo("Orders");
+        assertThat(ports(added)).containsExactly(1);
+        assertThat(ports(removed)).isEmpty();
+        assertThat(added.path("lastRefTime").asLong())
+                .isStrictlyBetween(answered, removed.path("lastRefTime").asLong());
+    }
+
+    @Test
+    void repetitions_renewals_and_other_namespaces_cause_no_push() {
+        client.register("calm", 1, "");
+        subscribe("calm");
+        GrpcClient dev = NODE.connect();
+        dev.namespace = "dev";
+
+        client.register("calm", 1, "");
+        dev.register("calm", 2, "");
+        NODE.pass(30, client);
+
+        assertThat(client.unread()).isEmpty();
+    }
+
+    @Test
+    void changes_during_an_unacknowledged_push_become_one_push() {
+        subscribe("burst");
+        registerByEureka("burst", 1);
+        JsonNode first = client.next(PUSH);
+        registerByEureka("burst", 2);
+        registerByEureka("burst", 3);
+        NODE.pass(1);
+        assertThat(client.unread()).isEmpty();
+
+        client.acknowledge(first);
+
+        assertThat(ports(client.nextPush())).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void a_push_that_could_overtake_the_answer_is_sent_once_more() {
+        client.subscribe("race");
+        registerByEureka("race", 1);
+        client.nextPush();
+
+        NODE.pass(2);
+
+        assertThat(ports(client.nextPush())).containsExactly(1);
+        NODE.pass(10, client);
+        assertThat(client.unread()).isEmpty();
+    }
+
+    @Test
+    void an_unacknowledged_push_is_repeated_until_the_client_is_disconnected() {
+        subscribe("deaf");
+        registerByEureka("deaf", 1);
+        JsonNode first = client.next(PUSH);
+
+        NODE.pass(6, client);
+        assertThat(client.next(PUSH).path("requestId")).isNotEqualTo(first.path("requestId"));
+        NODE.pass(14, client);
+        assertThat(NODE.connections()).isOne();
+        NODE.pass(1);
+
+        NODE.awaitConnections(0);
+    }
+
+    @Test
+    void an_unsubscription_ends_the_pushes() {
+        subscribe("left");
+        succeeded(client.ask("SubscribeServiceRequest", "left", "'subscribe':false"));
+
+        registerByEureka("left", 1);
+        NODE.pass(1);
+
+        assertThat(client.unread()).isEmpty();
+    }
+
+    @Test
+    void a_drain_waits_for_the_acknowledgement() {
+        registerByEureka("drained", 1);
+        subscribe("drained");
+
+        CompletableFuture<HttpAnswer> drain =
+                NODE.local.sendInBackground("POST", "/api/v1/instances/DRAINED/at-1/drain?wait=30s", "");
+        JsonNode push = client.next(PUSH);
+        assertThat(ports(push.path("serviceInfo"))).isEmpty();
+        NODE.pass(1);
+        assertThat(drain).isNotDone();
+
+        client.acknowledge(push);
+        NacosNode.eventually(() -> {
+            NODE.local.pass(Duration.ofMillis(1));
+            return drain.isDone();
+        });
+
+        assertThat(drain.join().json().path("complete").asBoolean()).isTrue();
+        assertThat(drain.join().json().path("watchers").asInt()).isOne();
+    }
+}

@@ -1,0 +1,174 @@
+package io.rollcall.server.protocol.nacos;
+
+import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
+import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.TestAuthority;
+import io.rollcall.testkit.TestIdentity;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logins, roles and TLS at both ports. */
+class NacosAccessTest {
+
+    private static AccessList access;
+    private static NacosNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        access = new AccessList(folder)
+                .addShop("register=SHOP*")
+                .add("reader", "read@dev")
+                .add("leaver", "register=*");
+        node = new NacosNode("access.file=" + access.path());
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static HttpAnswer login(HttpTarget at, String name, String password) {
+        return at.send("POST", "/auth/users/login?username=" + name, "password=" + password);
+    }
+
+    private static String token(HttpTarget at, String name) {
+        return login(at, name, AccessList.secret(name))
+                .expect(200)
+                .json()
+                .path("accessToken")
+                .asText();
+    }
+
+    private static GrpcClient connect(String name) {
+        GrpcClient client = node.connect();
+        client.token = token(node, name);
+        return client;
+    }
+
+    @Test
+    void without_a_valid_token_nothing_is_read_or_changed() {
+        String token = token(node, "shop");
+        String changed = token.substring(0, token.lastIndexOf('.') + 1) + "A".repeat(48);
+        GrpcClient client = node.connect();
+        for (String wrong : List.of("", "anonymous", "a.b.c", changed)) {
+            client.token = wrong;
+            assertRefused(client.tryRegister("shop-open", 1, ""), 403, "password");
+            assertRefused(client.ask("ServiceListRequest", "{}"), 403, "password");
+            node.get("/ns/instance/list?serviceName=shop&accessToken=" + wrong).expect(403);
+        }
+        login(node, "shop", "wrong").expect(403);
+        assertThat(node.ids("SHOP-OPEN")).isEmpty();
+        assertThat(token).doesNotContain(AccessList.secret("shop"));
+    }
+
+    @Test
+    void each_http_route_asks_who_calls() {
+        String instance = "?serviceName=shop&ip=10.0.0.1&port=1";
+        for (String route : List.of(
+                "POST instance",
+                "PUT instance",
+                "DELETE instance",
+                "GET instance",
+                "PUT instance/beat",
+                "GET instance/list",
+                "GET service/list")) {
+            String[] parts = route.split(" ", -1);
+            node.send(parts[0], "/ns/" + parts[1] + instance, "").expect(403);
+            node.send(parts[0], "/ns/" + parts[1] + instance + "&accessToken=" + token(node, "reader"), "")
+                    .expect(403);
+        }
+    }
+
+    @Test
+    void the_role_limits_applications_and_namespaces() {
+        GrpcClient shop = connect("shop");
+        shop.register("shop-cart", 1, "");
+        assertRefused(shop.tryRegister("orders", 1, ""), 403, "ORDERS");
+        shop.namespace = "dev";
+        assertRefused(shop.tryRegister("shop-cart", 1, ""), 403, "dev");
+
+        GrpcClient reader = connect("reader");
+        for (String read : List.of("ServiceQueryRequest", "SubscribeServiceRequest", "ServiceListRequest")) {
+            assertRefused(reader.ask(read, "shop-cart", ""), 403, "public");
+        }
+        reader.namespace = "dev";
+        assertThat(ports(reader.subscribe("shop-cart"))).isEmpty();
+        assertRefused(reader.tryRegister("shop-cart", 1, ""), 403, "register");
+    }
+
+    @Test
+    void name_and_password_may_come_with_each_request() {
+        String path = "/ns/instance?serviceName=shop-node&ip=10.0.0.1&port=1&username=shop&password=";
+
+        node.send("POST", path + "wrong", "").expect(403);
+        node.send("POST", path + AccessList.secret("shop"), "").expect(200);
+    }
+
+    @Test
+    void a_removed_secret_ends_its_tokens_its_connections_and_their_instances() {
+        GrpcClient client = connect("leaver");
+        client.register("leaving", 1, "");
+
+        access.remove("leaver");
+        NacosNode.eventually(() -> {
+            node.pass(1);
+            return node.get("/ns/service/list?accessToken=" + client.token).status() == 403;
+        });
+        node.pass(5);
+
+        assertThat(client.ended).succeedsWithin(Duration.ofMinutes(1));
+        NacosNode.eventually(() -> {
+            node.pass(1);
+            return node.ids("LEAVING").isEmpty();
+        });
+    }
+
+    @Test
+    void a_node_with_tls_accepts_the_token_of_another_node_and_refuses_plain_text(@TempDir Path folder)
+            throws Exception {
+        TestAuthority authority = TestAuthority.create(folder, "ca");
+        TestIdentity identity = authority.issue("node");
+        String token = token(node, "shop");
+        try (NacosNode secured = new NacosNode(
+                        "access.file=" + access.path(),
+                        "tls.key-file=" + identity.key(),
+                        "tls.certificates-file=" + identity.certificate());
+                GrpcClient client = new GrpcClient(
+                        secured.port(),
+                        GrpcSslContexts.forClient()
+                                .trustManager(authority.certificate().toFile())
+                                .build())) {
+            client.token = token;
+            client.setUp().register("shop-tls", 1, "");
+
+            GrpcClient plain = secured.connect();
+            plain.token = token;
+            assertRefused(plain.tryRegister("shop-tls", 2, ""), 403, "speaks TLS");
+            assertThat(login(secured, "shop", AccessList.secret("shop"))
+                            .expect(403)
+                            .text())
+                    .contains("speaks TLS");
+
+            JsonNode listed = authority
+                    .at(secured.port())
+                    .json("/nacos/v1/ns/instance/list?serviceName=shop-tls&udpPort=" + secured.port() + "&accessToken="
+                            + token);
+            assertThat(ports(listed)).containsExactly(1);
+            assertThat(secured.gauge("registry_nacos_subscriptions"))
+                    .as("pushes without encryption")
+                    .isZero();
+        }
+    }
+}

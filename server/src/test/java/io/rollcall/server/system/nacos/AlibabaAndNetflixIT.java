@@ -1,0 +1,211 @@
+package io.rollcall.server.system.nacos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Spring Cloud Alibaba and a Spring Cloud Netflix application, in one namespace of a secured cluster. */
+@Tag("system")
+class AlibabaAndNetflixIT {
+    private static final String NAMESPACE = "shop";
+
+    private final Path folder;
+
+    private final int alibabaPort = Ports.free();
+    private final int netflixPort = Ports.free();
+    private final HttpTarget alibaba = HttpTarget.at(alibabaPort);
+    private final HttpTarget netflix = HttpTarget.at(netflixPort);
+    private final List<TestProcess> applications = new ArrayList<>();
+    private final List<String> wrongAnswers = new CopyOnWriteArrayList<>();
+
+    AlibabaAndNetflixIT(@TempDir Path folder) {
+        this.folder = folder;
+    }
+
+    @AfterEach
+    void stop() {
+        applications.forEach(TestProcess::kill);
+        applications.forEach(application -> System.out.println(application.output()));
+    }
+
+    @Test
+    void they_call_each_other_by_name_while_one_node_after_the_other_is_killed() throws Exception {
+        String alibabaClasses = NacosPrograms.classPath(NacosPrograms.NEWEST);
+        String netflixClasses = Files.readString(Needs.file(
+                        Path.of(System.getProperty(
+                                "spring.eureka.classpath", "reference/target/spring-eureka.classpath")),
+                        "mvn -f server/reference package"))
+                .strip();
+        try (ProcessCluster cluster = new ProcessCluster(folder).secured()) {
+            List<String> nacosAddresses = new ArrayList<>();
+            for (RollcallProcess node : cluster.nodes) {
+                int port = Ports.freePair(1_000);
+                node.with("nacos.port=" + port);
+                nacosAddresses.add("https://127.0.0.1:" + port);
+            }
+            SecuredSetup setup = cluster.a.setup().orElseThrow();
+            String credentials = addName(cluster, setup);
+            cluster.start();
+            startAlibaba(alibabaClasses, setup, nacosAddresses, credentials);
+            startNetflix(netflixClasses, cluster, setup, credentials);
+            Eventually.asserted(() -> assertThat(calls()).containsExactly("orders called cart", "cart called orders"));
+            assertThat(cluster.a.instances()).as("the namespace public").contains(Set.of());
+
+            int round = 0;
+            for (RollcallProcess killed : cluster.nodes) {
+                killed.kill();
+                requireFreshLists(cluster.without(killed), ++round);
+                killed.start();
+                callUntil(killed + " to be ready", killed::isReady);
+                cluster.awaitWhole();
+            }
+
+            assertThat(wrongAnswers).isEmpty();
+        }
+    }
+
+    /** Gives all nodes the same line, which the tokens of the Nacos client need. */
+    private static String addName(ProcessCluster cluster, SecuredSetup setup) throws IOException {
+        Path first = setup.nodeFolder().resolve("access");
+        String credentials = SecuredSetup.addName("shop", "register@" + NAMESPACE + "=ORDERS,CART", first);
+        for (RollcallProcess other : cluster.without(cluster.a)) {
+            Files.copy(
+                    first, setup.folder().resolve(other.name()).resolve("access"), StandardCopyOption.REPLACE_EXISTING);
+        }
+        return credentials;
+    }
+
+    /** Cached lists would let the calls succeed without any node. So both must see a change, and keep their leases. */
+    private void requireFreshLists(List<RollcallProcess> alive, int round) {
+
+        String marker =
+                "{\"ipAddr\":\"127.0.0.1\",\"hostName\":\"localhost\",\"port\":{\"$\":1},\"vipAddress\":\"marker\","
+                        + "\"app\":\"MARKER\",\"instanceId\":\"m" + round
+                        + "\",\"status\":\"UP\",\"dataCenterInfo\":{\"name\":\"MyOwn\"},"
+                        + "\"leaseInfo\":{\"durationInSecs\":3600}}";
+        alive.get(0)
+                .post("/ns/" + NAMESPACE + "/eureka/apps/MARKER", "{\"instance\":" + marker + "}")
+                .expect(204);
+        callUntil("both to see the new instance", () -> Stream.of(alibaba, netflix)
+                .allMatch(application -> application.get("/count/marker").text().equals("" + round)));
+        for (String application : List.of("ORDERS", "CART")) {
+            callUntil("a live node to keep the lease of " + application, () -> alive.stream()
+                    .map(node -> node.read("/ns/" + NAMESPACE + "/api/v1/applications/" + application)
+                            .at("/instances/0"))
+                    .anyMatch(instance -> instance.has("id") && !instance.hasNonNull("vouchedBy")));
+        }
+    }
+
+    private void callUntil(String what, Callable<Boolean> condition) {
+        Eventually.until(what, () -> {
+            calls().stream()
+                    .filter(answer -> !answer.matches("orders called cart|cart called orders"))
+                    .forEach(wrongAnswers::add);
+            return condition.call();
+        });
+    }
+
+    private List<String> calls() {
+        return List.of(
+                alibaba.trySend("GET", "/call/cart", "", Eventually.PATIENCE).text(),
+                netflix.trySend("GET", "/call/orders", "", Eventually.PATIENCE).text());
+    }
+
+    private void startAlibaba(String classes, SecuredSetup setup, List<String> addresses, String credentials)
+            throws Exception {
+        String[] login = credentials.split(":", 2);
+        start(
+                classes,
+                "orders",
+                alibabaPort,
+                List.of(
+                        "javax.net.ssl.trustStore=" + trustStore(setup.trusted()),
+                        "javax.net.ssl.trustStorePassword=public",
+                        "nacos.remote.client.rpc.tls.enable=true",
+                        "nacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + setup.trusted(),
+                        // On a busy machine, the first TLS handshake can outlast the client's time-out.
+                        "spring.cloud.nacos.discovery.fail-fast=false",
+                        "spring.cloud.nacos.discovery.server-addr=" + String.join(",", addresses),
+                        "spring.cloud.nacos.discovery.namespace=" + NAMESPACE,
+                        "spring.cloud.nacos.discovery.username=" + login[0],
+                        "spring.cloud.nacos.discovery.password=" + login[1],
+                        "spring.cloud.nacos.discovery.ip=127.0.0.1"));
+    }
+
+    private void startNetflix(String classes, ProcessCluster cluster, SecuredSetup setup, String credentials)
+            throws URISyntaxException {
+        List<String> properties = new ArrayList<>(setup.springTrust());
+        properties.addAll(List.of(
+                cluster.nodes.stream()
+                        .map(node -> "https://" + credentials + "@" + node.address() + "/ns/" + NAMESPACE + "/eureka/")
+                        .collect(Collectors.joining(",", "eureka.client.service-url.defaultZone=", "")),
+                "eureka.client.jersey.enabled=false",
+                "eureka.client.registry-fetch-interval-seconds=1",
+                "eureka.instance.lease-renewal-interval-in-seconds=1",
+                "eureka.instance.hostname=localhost",
+                "eureka.instance.ip-address=127.0.0.1"));
+        start(classes, "cart", netflixPort, properties);
+    }
+
+    private void start(String classes, String name, int port, List<String> properties) throws URISyntaxException {
+        Path own = Path.of(CallingApplication.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        List<String> arguments = new ArrayList<>(NacosPrograms.javaOptions(folder.resolve(name)));
+        Stream.concat(
+                        properties.stream(),
+                        Stream.of(
+                                "spring.application.name=" + name,
+                                "server.address=127.0.0.1",
+                                "server.port=" + port,
+                                "spring.main.banner-mode=off",
+                                "spring.cloud.loadbalancer.cache.enabled=false"))
+                .forEach(property -> arguments.add("-D" + property));
+        arguments.addAll(List.of("-cp", own + File.pathSeparator + classes, CallingApplication.class.getName()));
+        applications.add(TestProcess.java(arguments));
+    }
+
+    private Path trustStore(Path authority) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        Path file = folder.resolve("trusted.p12");
+        try (InputStream pem = Files.newInputStream(authority);
+                OutputStream out = Files.newOutputStream(file)) {
+            store.setCertificateEntry(
+                    "rollcall", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            store.store(out, "public".toCharArray());
+        }
+        return file;
+    }
+}

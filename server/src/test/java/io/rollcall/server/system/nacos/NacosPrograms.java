@@ -1,0 +1,65 @@
+package io.rollcall.server.system.nacos;
+
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.TestProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds and installs the real Nacos clients. Their processes write only into a folder of the test. */
+final class NacosPrograms {
+    static final Path SOURCES = Path.of("src", "test", "resources", "nacos").toAbsolutePath();
+
+    /** The version that Spring Cloud Alibaba brings. */
+    static final String NEWEST = "3.0.3";
+
+    private static final Path BUILT = Path.of("reference", "nacos", "target");
+    private static final String BUILD = "mvn -f server/reference/nacos package";
+
+    private NacosPrograms() {}
+
+    /** The class path of a Spring Cloud Alibaba application, with the given version of the client. */
+    static String classPath(String version) throws IOException {
+        String all = Files.readString(Needs.file(BUILT.resolve("alibaba.classpath"), BUILD))
+                .strip();
+        if (version.equals(NEWEST)) {
+            return all;
+        }
+        try (Stream<Path> older = Files.list(Needs.file(BUILT.resolve("clients"), BUILD))) {
+            return Stream.concat(
+                            older.map(Path::toString).filter(jar -> jar.endsWith("-" + version + ".jar")),
+                            Stream.of(all.split(File.pathSeparator, -1)).filter(jar -> !isPartOfClient(Path.of(jar))))
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+
+    private static boolean isPartOfClient(Path jar) {
+        return jar.getFileName().toString().matches("(nacos-|logback-adapter|spring-).*");
+    }
+
+    /** Options that keep logs and caches out of the user's home, and send warnings to the output. */
+    static List<String> javaOptions(Path home) {
+        return List.of(
+                "-Duser.home=" + home,
+                "-Dnacos.logging.default.config.enabled=false",
+                "-Dorg.springframework.boot.logging.LoggingSystem=none",
+                "-Dlogback.configurationFile=" + SOURCES.resolveSibling("interop-logback.xml"));
+    }
+
+    /** Installs the Node.js client from its lock file, and returns the program that steers it. */
+    static Path installNodeClient(Path folder) throws IOException {
+        Needs.program("npm", "apt-get install npm");
+        for (String file : List.of("package.json", "package-lock.json", "driver.js")) {
+            Files.copy(SOURCES.resolve(file), folder.resolve(file));
+        }
+        TestProcess.run(
+                Eventually.PATIENCE,
+                List.of("npm", "ci", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--no-fund"));
+        return folder.resolve("driver.js");
+    }
+}

@@ -1,0 +1,90 @@
+package io.rollcall.server.system.nacos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** An unchanged Nacos client in its own process, which {@code Driver.java} or {@code driver.js} steers. */
+final class RealNacosClient implements AutoCloseable {
+    static final String NODE_JS = "Node.js";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String ANSWER = "answer ";
+
+    private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
+    private final TestProcess process;
+    private final String group;
+
+    /**
+     * Starts a client.
+     *
+     * @param version of the Java client, or {@link #NODE_JS}
+     * @param settings address, namespace, user name and password
+     */
+    RealNacosClient(String version, String group, Path home, List<String> settings) throws IOException {
+        this.group = group;
+        List<String> command = new ArrayList<>();
+        if (version.equals(NODE_JS)) {
+            command.addAll(List.of("node", NacosPrograms.installNodeClient(home).toString()));
+        } else {
+            command.addAll(
+                    List.of(TestProcess.javaHome("java"), "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            command.addAll(NacosPrograms.javaOptions(home));
+            command.addAll(List.of(
+                    "-cp",
+                    NacosPrograms.classPath(version),
+                    NacosPrograms.SOURCES.resolve("Driver.java").toString()));
+        }
+        command.addAll(settings);
+        process = TestProcess.start(new ProcessBuilder(command).redirectErrorStream(true), line -> {
+            if (line.startsWith(ANSWER)) {
+                answers.add(line.substring(ANSWER.length()));
+            } else {
+                System.out.println(version + " | " + line);
+            }
+        });
+    }
+
+    JsonNode call(String action, String service) {
+        return call(action, service, "null");
+    }
+
+    /**
+     * Runs a command, and returns its result. A failed one is repeated, because the client's own time-out of 3 s is too
+     * short for a busy machine.
+     *
+     * @param instance JSON with single quotes
+     */
+    JsonNode call(String action, String service, String instance) {
+        String command =
+                "{'do':'%s','service':'%s','group':'%s','instance':%s}".formatted(action, service, group, instance);
+        AtomicReference<JsonNode> result = new AtomicReference<>();
+        Eventually.asserted(() -> {
+            process.say(command.replace('\'', '"'));
+            JsonNode answer = JSON.readTree(answers.take());
+            assertThat(answer.has("result")).as("%s: %s", command, answer).isTrue();
+            result.set(answer.path("result"));
+        });
+        return Objects.requireNonNull(result.get());
+    }
+
+    void kill() {
+        process.kill();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}

@@ -1,0 +1,73 @@
+import com.alibaba.nacos.api.NacosFactory;
+import com.alibaba.nacos.api.naming.NamingService;
+import com.alibaba.nacos.api.naming.listener.NamingEvent;
+import com.alibaba.nacos.api.naming.pojo.Instance;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Lets a test steer a Nacos client: one JSON command a line, and one answer a line. Java runs it from source, because
+ * it needs the class path of a client. Arguments: address, namespace, user name and password.
+ */
+public class Driver {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Map<String, List<Instance>> EVENTS = new ConcurrentHashMap<>();
+    private static final Properties SETTINGS = new Properties();
+
+    public static void main(String[] arguments) throws Exception {
+        SETTINGS.putAll(Map.of(
+                "serverAddr", arguments[0], "namespace", arguments[1], "username", arguments[2], "password", arguments[3]));
+        NamingService naming = NacosFactory.createNamingService(SETTINGS);
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            Map<String, Object> answer;
+            try {
+                answer = Map.of("result", run(naming, JSON.readTree(line)));
+            } catch (Exception failed) {
+                answer = Map.of("error", failed.toString());
+            }
+            System.out.println("answer " + JSON.writeValueAsString(answer));
+        }
+        System.exit(0);
+    }
+
+    private static Object run(NamingService naming, JsonNode command) throws Exception {
+        String service = command.path("service").asText();
+        String group = command.path("group").asText();
+        switch (command.path("do").asText()) {
+            case "status":
+                return naming.getServerStatus();
+            case "register":
+                naming.registerInstance(service, group, JSON.treeToValue(command.path("instance"), Instance.class));
+                return "done";
+            case "deregister":
+                naming.deregisterInstance(service, group, JSON.treeToValue(command.path("instance"), Instance.class));
+                return "done";
+            case "batch":
+                // Older clients lack this method.
+                NamingService.class
+                        .getMethod("batchRegisterInstance", String.class, String.class, List.class)
+                        .invoke(naming, service, group, List.of(JSON.treeToValue(command.path("instance"), Instance[].class)));
+                return "done";
+            case "query":
+                return naming.getAllInstances(service, group, false);
+            case "subscribe":
+                naming.subscribe(service, group, event -> EVENTS.put(service, ((NamingEvent) event).getInstances()));
+                return "done";
+            case "event":
+                return EVENTS.getOrDefault(service, List.of());
+            case "services":
+                return naming.getServicesOfServer(1, 100, group).getData();
+            case "config":
+                return String.valueOf(NacosFactory.createConfigService(SETTINGS).getConfig(service, group, 10_000));
+            default:
+                throw new IllegalArgumentException(command.toString());
+        }
+    }
+}
