@@ -2,7 +2,7 @@ package io.rollcall.server.protocol;
 
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.BodyLimit;
-import io.rollcall.server.registry.view.Rendering;
+import io.rollcall.server.registry.format.Rendering;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

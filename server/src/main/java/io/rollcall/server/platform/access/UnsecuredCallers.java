@@ -22,7 +22,7 @@ public final class UnsecuredCallers {
     private static final int LONGEST_TEXT = 100;
 
     private final LongSupplier nanos;
-    private final Cache<Caller, Long> lastSeen;
+    private final Cache<Client, Long> lastSeen;
 
     /**
      * A caller. Texts are empty if they are not known.
@@ -31,15 +31,15 @@ public final class UnsecuredCallers {
      * @param application the application whose instances it changes
      * @param isPlain whether it uses plain HTTP though the port speaks TLS
      */
-    public record Caller(InetAddress address, String name, String application, String userAgent, boolean isPlain) {
-        public Caller {
+    public record Client(InetAddress address, String name, String application, String userAgent, boolean isPlain) {
+        public Client {
             application = Excerpt.of(application, LONGEST_TEXT);
             userAgent = Excerpt.of(userAgent, LONGEST_TEXT);
         }
     }
 
     /** A caller, and the time since its last request. */
-    public record Seen(Caller caller, Duration ago) {}
+    public record Seen(Client caller, Duration ago) {}
 
     UnsecuredCallers(LongSupplier nanos) {
         this.nanos = nanos;
@@ -51,7 +51,7 @@ public final class UnsecuredCallers {
                 .build();
     }
 
-    public void saw(Caller caller) {
+    public void saw(Client caller) {
         lastSeen.put(caller, nanos.getAsLong());
     }
 

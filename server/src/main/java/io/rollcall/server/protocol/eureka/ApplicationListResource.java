@@ -7,10 +7,10 @@ import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
-import io.rollcall.server.registry.view.Rendering;
 import io.rollcall.server.registry.watch.Pollers;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
@@ -23,7 +23,7 @@ import org.glassfish.grizzly.http.util.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for the full list and the delta, in every format. Most clients poll them. */
-@Path(EurekaApi.BASE + "/apps")
+@Path(EurekaFeature.BASE + "/apps")
 public record ApplicationListResource(RegistryReader reader, Pollers pollers, boolean deltaEnabled)
         implements DirectResource {
     @GET

@@ -19,10 +19,10 @@ import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.EurekaXml;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
-import io.rollcall.server.registry.view.Rendering;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -37,7 +37,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for a single application and for registrations. */
-@Path(EurekaApi.BASE + "/apps")
+@Path(EurekaFeature.BASE + "/apps")
 public record ApplicationResource(Registry registry, RegistryReader reader, InstantSource wall) {
     @GET
     @Path("{app}")

@@ -1,22 +1,44 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.view.RegistryReader;
+import java.time.InstantSource;
+import java.util.List;
 
 /** The REST API of Eureka, and replication with Eureka servers. */
 public final class EurekaFeature implements Feature {
+
+    /** Path template for the prefixes of Spring Cloud, with and without the version, and of the Netflix server. */
+    static final String BASE = "{base:eureka/v2|eureka|v2}";
+
     @Override
     public Part open(NodeContext node) {
+        return new EurekaReplication(node, routes(node));
+    }
+
+    private static List<Object> routes(NodeContext node) {
+        Registry registry = node.registry();
+        RegistryReader reader = node.reader();
+        InstantSource wall = node.environment().wall();
         StatusReport status = new StatusReport(node, node.environment().nanos());
-        return new EurekaReplication(
-                node,
-                EurekaApi.endpoints(
-                        node.config(),
-                        node.registry(),
-                        node.reader(),
-                        node.core().watches().pollers(),
-                        node.environment().wall(),
-                        status::status));
+        ApplicationListResource lists = new ApplicationListResource(
+                reader, node.core().watches().pollers(), node.config().get(Keys.DELTA_ENABLED));
+        return List.of(
+                lists,
+                new ApplicationListResource.CachedList(lists),
+                new ApplicationListResource.CachedDelta(lists),
+                new ApplicationResource(registry, reader, wall),
+                new FastRegistrations(registry, wall),
+                new EurekaInstanceResource(registry, reader),
+                new FastRenewals(registry),
+                new FastCancels(registry),
+                new LookupResource(reader),
+                new StatusResource(status::status),
+                new ServerInfoResource(reader),
+                new PeerReplicationResource(registry, reader, wall));
     }
 }

@@ -12,8 +12,8 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.RegistryReader;
-import io.rollcall.server.registry.view.Rendering;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -32,7 +32,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for the lease, the status and the metadata of one instance. */
-@Path(EurekaApi.BASE + "/apps/{app}/{id}")
+@Path(EurekaFeature.BASE + "/apps/{app}/{id}")
 public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)

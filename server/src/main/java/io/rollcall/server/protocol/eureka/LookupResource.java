@@ -5,10 +5,10 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
-import io.rollcall.server.registry.view.Rendering;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
@@ -19,7 +19,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes that find instances by ID or by virtual address, without the name of the application. */
-@Path(EurekaApi.BASE)
+@Path(EurekaFeature.BASE)
 public record LookupResource(RegistryReader reader) {
     @GET
     @Path("instances/{id}")

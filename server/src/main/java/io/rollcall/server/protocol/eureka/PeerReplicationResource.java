@@ -20,8 +20,8 @@ import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.JsonBytes;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.RegistryReader;
-import io.rollcall.server.registry.view.Rendering;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Receives batches from Eureka servers. A malformed batch changes nothing. */
-@Path(EurekaApi.BASE + "/peerreplication/batch")
+@Path(EurekaFeature.BASE + "/peerreplication/batch")
 public record PeerReplicationResource(Registry registry, RegistryReader reader, InstantSource wall) {
     private static final Logger log = LoggerFactory.getLogger(PeerReplicationResource.class);
 

@@ -5,7 +5,7 @@ import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.registry.format.NodeStatus;
-import io.rollcall.server.registry.view.Rendering;
+import io.rollcall.server.registry.format.Rendering;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PUT;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes about the server itself instead of instances. */
-@Path(EurekaApi.BASE)
+@Path(EurekaFeature.BASE)
 public record StatusResource(Supplier<NodeStatus> node) {
     @GET
     @Path("status")

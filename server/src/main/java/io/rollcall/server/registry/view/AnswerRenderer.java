@@ -8,6 +8,7 @@ import io.rollcall.server.registry.format.CompactJson;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.ListLayout;
+import io.rollcall.server.registry.format.Rendering;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

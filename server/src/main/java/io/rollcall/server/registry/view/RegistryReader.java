@@ -9,10 +9,12 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;
+import io.rollcall.server.registry.format.Rendering;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -316,7 +318,7 @@ public final class RegistryReader {
         return index(namespace).size();
     }
 
-    ApplicationIndex index(Namespace namespace) {
+    private ApplicationIndex index(Namespace namespace) {
         return publisher.current(namespace).applications();
     }
 

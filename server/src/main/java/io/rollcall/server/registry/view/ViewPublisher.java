@@ -7,6 +7,7 @@ import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.DataCenterCorrection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -20,6 +20,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.format.Rendering;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

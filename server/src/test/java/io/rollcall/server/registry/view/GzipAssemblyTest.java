@@ -17,6 +17,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Deflated;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.format.WholeDocuments;
 import io.rollcall.server.registry.health.OddServer;
 import io.rollcall.testkit.Gzip;

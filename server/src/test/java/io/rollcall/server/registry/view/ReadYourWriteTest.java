@@ -20,6 +20,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.format.Rendering;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -15,6 +15,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.testkit.Eventually;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;

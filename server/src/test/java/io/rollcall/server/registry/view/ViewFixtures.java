@@ -17,6 +17,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.TestProcess;
 import java.io.ByteArrayInputStream;
@@ -37,7 +38,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /** Creates instances and reads answers as clients do. */
-final class ViewFixtures {
+public final class ViewFixtures {
     static final Rendering PLAIN = new Rendering(Rendering.Format.JSON, false, false);
     static final Rendering GZIP = new Rendering(Rendering.Format.JSON, false, true);
 
@@ -49,7 +50,7 @@ final class ViewFixtures {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
-    static LiveInstance shown(String app, String id, InstanceStatus status) {
+    public static LiveInstance shown(String app, String id, InstanceStatus status) {
         return shown(app, id, status, ActionType.ADDED, 1);
     }
 
@@ -113,12 +114,12 @@ final class ViewFixtures {
                 .toList();
     }
 
-    static RegistryReader reader(ViewPublisher publisher) {
+    public static RegistryReader reader(ViewPublisher publisher) {
         return new RegistryReader(publisher, lease -> 7, 64 << 20);
     }
 
     /** The uncompressed bytes of an answer. */
-    static byte[] plain(RegistryReader reader, Query query, Rendering rendering) {
+    public static byte[] plain(RegistryReader reader, Query query, Rendering rendering) {
         Answer answer = Objects.requireNonNull(reader.read(query, rendering), "no answer");
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {

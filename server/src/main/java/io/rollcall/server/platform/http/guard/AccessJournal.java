@@ -55,7 +55,7 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
         if (!isKnown || isPlain) {
             String app = route.role() == Role.REGISTER ? route.application(request) : null;
             access.unsecured()
-                    .saw(new UnsecuredCallers.Caller(
+                    .saw(new UnsecuredCallers.Client(
                             address(request),
                             name,
                             Objects.requireNonNullElse(app, ""),

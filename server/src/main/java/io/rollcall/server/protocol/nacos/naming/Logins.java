@@ -99,7 +99,7 @@ public final class Logins {
         boolean isPlain = hasTls && !origin.isTls();
         if (access != null && (line == null || isPlain)) {
             String name = line == null ? "" : line.identity().name();
-            access.unsecured().saw(new UnsecuredCallers.Caller(origin.address(), name, "", PROTOCOL, isPlain));
+            access.unsecured().saw(new UnsecuredCallers.Client(origin.address(), name, "", PROTOCOL, isPlain));
         }
         return new Login(Caller.client(PROTOCOL, line == null ? null : line.identity(), origin.address()), line);
     }

@@ -13,7 +13,7 @@ import io.rollcall.server.protocol.ClassPathFile;
 import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.InstanceSearch;
+import io.rollcall.server.registry.search.InstanceSearch;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.CookieParam;
 import jakarta.ws.rs.DefaultValue;

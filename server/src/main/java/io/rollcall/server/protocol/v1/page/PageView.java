@@ -13,7 +13,7 @@ import io.rollcall.server.protocol.v1.InstanceReport;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.InstanceSearch;
+import io.rollcall.server.registry.search.InstanceSearch;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.io.IOException;
 import java.util.List;

@@ -1,17 +1,20 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.search;
 
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.RegistryReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,36 +68,34 @@ public record InstanceSearch(List<SearchWord> words, Set<InstanceStatus> statuse
 
     /** Searches one application, or all if {@code only} is null. */
     public Found in(RegistryReader reader, Namespace namespace, @Nullable String only) {
-        ApplicationIndex all = reader.index(namespace);
-        List<ApplicationView> applications = only == null
-                ? all.all()
-                : Stream.ofNullable(only.isBlank() ? null : all.get(namespace.stored(only)))
-                        .toList();
+        List<String> names = only == null
+                ? reader.applications(namespace)
+                : only.isBlank() ? List.of() : List.of(InstanceKey.appName(only));
         int registered = 0;
         Map<InstanceStatus, Integer> counts = new EnumMap<>(InstanceStatus.class);
         List<Match> matches = new ArrayList<>();
-        for (ApplicationView application : applications) {
-            registered += application.counts().total();
+        for (String name : names) {
+            List<LiveInstance> all = Objects.requireNonNullElse(reader.instances(namespace.stored(name)), List.of());
+            registered += all.size();
             List<LiveInstance> found = new ArrayList<>();
-            for (LiveInstance shown : withWords(application)) {
+            for (LiveInstance shown : withWords(name, all)) {
                 counts.merge(shown.status(), 1, Integer::sum);
                 if (statuses.isEmpty() || statuses.contains(shown.status())) {
                     found.add(shown);
                 }
             }
             if (!found.isEmpty()) {
-                matches.add(new Match(Namespace.shown(application.name()), application.counts(), found));
+                matches.add(new Match(name, StatusCounts.of(all.stream().map(LiveInstance::status)), found));
             }
         }
         matches.sort(Comparator.comparing(Match::name, NaturalOrder.OF_NAMES));
         return new Found(registered, counts, matches);
     }
 
-    private List<LiveInstance> withWords(ApplicationView application) {
-        List<SearchWord> others = words.stream()
-                .filter(word -> !word.isIn(Namespace.shown(application.name())))
-                .toList();
-        return application.instances().stream()
+    private List<LiveInstance> withWords(String application, List<LiveInstance> all) {
+        List<SearchWord> others =
+                words.stream().filter(word -> !word.isIn(application)).toList();
+        return all.stream()
                 .filter(shown -> others.isEmpty() || hasAll(shown, others))
                 .toList();
     }

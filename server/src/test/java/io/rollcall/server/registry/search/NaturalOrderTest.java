@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.format;
 
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
@@ -11,7 +11,7 @@ import java.util.Arrays;
  * Amazon and has the class of the other kind, and a Spring client that reads one such entry stops refreshing its whole
  * list. Only what is served is corrected: versions and digests depend on the bytes of the record.
  */
-final class DataCenterCorrection {
+public final class DataCenterCorrection {
     /** The faulty JSON member. No JSON string can contain this text, because quotes in strings are escaped. */
     private static final byte[] MIXED = EurekaJson.utf8(
             "\"dataCenterInfo\":{\"@class\":\"" + EurekaNames.PLAIN_DATA_CENTER + "\",\"name\":\"Amazon\"");
@@ -44,7 +44,7 @@ final class DataCenterCorrection {
     }
 
     /** Returns the same instance if its record is correct. */
-    static LiveInstance of(LiveInstance shown) {
+    public static LiveInstance of(LiveInstance shown) {
         return isMixed(shown.encoded().members())
                 ? new LiveInstance(
                         shown.key(),

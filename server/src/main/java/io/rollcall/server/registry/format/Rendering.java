@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.format;
 
 /** The format of an answer. The compact formats have only the fields that callers need. */
 public record Rendering(Format format, boolean compact, boolean gzip) {

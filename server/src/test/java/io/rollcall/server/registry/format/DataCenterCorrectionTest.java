@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.format;
 
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
 import static io.rollcall.server.registry.view.ViewFixtures.reader;
@@ -15,6 +15,9 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.search;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
