@@ -56,6 +56,9 @@
     <woodstox.version>7.2.0</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <!-- PageFiles and server/package.json name these two versions, too. -->
+    <preact.version>10.28.0</preact.version>
+    <uplot.version>1.6.30</uplot.version>
     <ratis.version>3.3.0</ratis.version>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.17.2</micrometer.version>

@@ -74,6 +74,18 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+      <version>${preact.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>${uplot.version}</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -116,6 +128,17 @@
                     <exclude>META-INF/versions/18/**</exclude>
                     <exclude>org/xbill/DNS/spi/**</exclude>
                   </excludes>
+                </filter>
+                <!-- The files that PageFiles serves, and their licences. -->
+                <filter>
+                  <artifact>org.webjars.npm:*</artifact>
+                  <includes>
+                    <include>META-INF/resources/webjars/*/*/LICENSE</include>
+                    <include>**/dist/preact.module.js</include>
+                    <include>**/dist/hooks.module.js</include>
+                    <include>**/dist/uPlot.iife.min.js</include>
+                    <include>**/dist/uPlot.min.css</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>*:*</artifact>
@@ -240,7 +263,7 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <excludeGroupIds>${project.groupId}</excludeGroupIds>
-                  <includes>META-INF/*LICENSE*,META-INF/*NOTICE*,META-INF/license/*,LICENSE*,NOTICE*</includes>
+                  <includes>META-INF/*LICENSE*,META-INF/*NOTICE*,META-INF/license/*,META-INF/resources/webjars/*/*/LICENSE,LICENSE*,NOTICE*</includes>
                   <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
                   <stripVersion>true</stripVersion>
                   <stripType>true</stripType>

@@ -12,6 +12,7 @@ import io.rollcall.server.protocol.metrics.MetricsFeature;
 import io.rollcall.server.protocol.nacos.NacosFeature;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.protocol.v1.NativeApiFeature;
+import io.rollcall.server.protocol.v1.page.PageFeature;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class Features {
             new PeersFeature(),
             new EurekaFeature(),
             new NativeApiFeature(),
+            new PageFeature(),
             new DnsFeature(),
             new ConsulFeature(),
             new NacosFeature(),

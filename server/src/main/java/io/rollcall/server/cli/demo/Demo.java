@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -41,6 +42,10 @@ public final class Demo {
     private final List<SampleInstance> fleet = new ArrayList<>();
     private long nextOutage;
     private volatile boolean stopped;
+    private volatile Outage outage = new Outage("", Long.MIN_VALUE);
+
+    /** @param until by the loop's clock */
+    private record Outage(String zone, long until) {}
 
     /** The samples of one node. With three nodes, each has the instances of one zone. */
     public record Share(int number, int nodes) {
@@ -104,12 +109,27 @@ public final class Demo {
     }
 
     private void cutOff(String zone, long until) {
-        log.info("demo: {} is cut off for {} s; watch what becomes of its instances", zone, OUTAGE.toSeconds());
+        outage = new Outage(zone, until);
+        log.info(
+                "demo: staged outage: {} is cut off for {} s; watch what becomes of its instances",
+                zone,
+                OUTAGE.toSeconds());
+        loop.after(OUTAGE, () -> log.info("demo: the staged outage of {} is over", zone));
         for (SampleInstance instance : fleet) {
             if (instance.isIn(zone)) {
                 instance.silence(until);
             }
         }
+    }
+
+    /** Describes the outage that is staged now. Any thread may call. */
+    public Optional<String> outage() {
+        Outage last = outage;
+        long now = loop.nanos();
+        return now >= last.until
+                ? Optional.empty()
+                : Optional.of("Staged outage: " + last.zone + " is cut off for another "
+                        + (Duration.ofNanos(last.until - now - 1).toSeconds() + 1) + " s.");
     }
 
     public void stop() {

@@ -13,7 +13,7 @@ import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.dns.DnsFeature;
 import io.rollcall.server.protocol.dns.DnsServer;
-import io.rollcall.server.protocol.v1.page.PageResource;
+import io.rollcall.server.protocol.v1.page.PagePart;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -138,10 +138,10 @@ public final class DemoCommand extends SettingsCommand {
 
     /** Creates the sample services of a node, and closes both when the process ends. */
     static Demo create(Node node, Demo.Share share) {
-        System.setProperty(PageResource.DEMO, "true");
         ThreadLoop loop = new ThreadLoop("demo");
         Demo demo = new Demo(
                 node.registry(), loop, new SplittableRandom(SEED + share.number()), InstantSource.system(), share);
+        node.part(PagePart.class).markAsDemo(demo::outage);
         NodeProcess.closeAtExit(() -> {
             demo.stop();
             loop.close();

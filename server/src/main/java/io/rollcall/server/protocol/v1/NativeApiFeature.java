@@ -3,15 +3,12 @@ package io.rollcall.server.protocol.v1;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
-import io.rollcall.server.protocol.v1.page.PageResource;
-import java.util.ArrayList;
-import java.util.List;
 
-/** The native API below {@code /api/v1}, the health probes and the page. */
+/** The native API below {@code /api/v1} and the health probes. */
 public final class NativeApiFeature implements Feature {
     @Override
     public Part open(NodeContext node) {
-        List<Object> routes = new ArrayList<>(NativeApi.endpoints(
+        return Part.of(NativeApi.endpoints(
                 node.config(),
                 node.registry(),
                 node.core().entries(),
@@ -23,7 +20,5 @@ public final class NativeApiFeature implements Feature {
                 node::report,
                 node.access(),
                 node.http().workers().executor(WorkerPool.LONG_POLLS)));
-        routes.add(new PageResource(node.registry(), node.reader()));
-        return Part.of(routes);
     }
 }

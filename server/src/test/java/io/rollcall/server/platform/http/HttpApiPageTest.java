@@ -40,7 +40,7 @@ class HttpApiPageTest {
     private static final Pattern FILE = Pattern.compile("```json\n(.*?)```", Pattern.DOTALL);
 
     /** Routes of the web page. */
-    private static final Set<String> PAGE_ROUTES = Set.of("GET ", "GET /{name}", "GET /logout", "GET /page.json");
+    private static final Pattern PAGE_ROUTES = Pattern.compile("GET (|/[{]name}|/page.json|/page/.*|/modules/.*)");
 
     /** Answers that the page explains once for all routes. */
     private static final Set<String> COMMON_ANSWERS = Set.of("400", "408", "413", "415", "503");
@@ -57,7 +57,7 @@ class HttpApiPageTest {
         return node.routes().stream()
                 .filter(route ->
                         !route.label().startsWith("HEAD") && !route.label().startsWith("* /replication/"))
-                .filter(route -> !PAGE_ROUTES.contains(route.label()))
+                .filter(route -> !PAGE_ROUTES.matcher(route.label()).matches())
                 .collect(Collectors.toMap(Route::label, route -> route, (one, same) -> one, TreeMap::new));
     }
 

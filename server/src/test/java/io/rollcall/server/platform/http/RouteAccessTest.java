@@ -43,10 +43,16 @@ class RouteAccessTest {
             read     GET /api/v1/raft/entries
             read     GET /api/v1/version
             read     GET /api/v1/watch ?wait=1s
-            logout   GET /logout
             read     GET /metrics
             read     GET /openapi.json
             read     GET /page.json
+            read     GET /page/changes
+            read     GET /page/gone
+            read     GET /page/leases ?app=orders&id=o-1
+            read     GET /page/nodes
+            read     GET /page/series
+            read     GET /page/story ?app=orders&id=o-1
+            login    GET /page/token
             read     GET /serverinfo/statusoverrides
             read     GET /{base}/apps
             read     GET /{base}/apps/delta
@@ -55,7 +61,8 @@ class RouteAccessTest {
             read     GET /{base}/instances/{id}
             read     GET /{base}/status
             read     GET /{base}/{kind}/{vip}
-            read     GET /{name}
+            anyone   GET /{name}
+            anyone   GET /modules/{folder}/{file}
             register PUT /{base}/apps/{app}/{id}
             register PUT /{base}/apps/{app}/{id}/metadata ?a=b
             register PUT /{base}/apps/{app}/{id}/status ?value=DOWN
@@ -91,8 +98,7 @@ class RouteAccessTest {
     private static final Map<String, String> ANSWERS = Map.of(
             "anyone", "ok ok ok ok ok ok ok",
             "read", "401 ok ok ok ok ok ok",
-            // Each login is refused once, so that a browser forgets it.
-            "logout", "401 401 401 401 401 401 401",
+            "login", "401 200 200 200 200 200 200",
             "register", "401 403 ok 403 ok 403 ok",
             "renewals", "401 403 ok ok ok 403 ok",
             "operate", "401 403 403 403 ok 403 ok",
@@ -121,6 +127,7 @@ class RouteAccessTest {
             String path = route.substring(route.indexOf(' ') + 1);
             return (path.isEmpty() ? "/" : path)
                             .replace("/{name}", path.equals("/{name}") ? "/page.css" : "/b")
+                            .replace("{folder}/{file}", "views/login.js")
                             .replace("{base}", "eureka")
                             .replace("{kind}/{vip}", "vips/orders")
                             .replace("{app}", "orders")

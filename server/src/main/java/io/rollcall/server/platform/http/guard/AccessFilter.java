@@ -73,7 +73,7 @@ public final class AccessFilter extends BaseFilter {
             journal.admitted(request, null, route);
             return context.getInvokeAction();
         }
-        if (route.role() == Role.ANYONE) {
+        if (route.role() == Role.ANYONE || LoginChallenge.isLeftToThePage(route, request)) {
             return context.getInvokeAction();
         }
         long began = refusals.nanos().getAsLong();

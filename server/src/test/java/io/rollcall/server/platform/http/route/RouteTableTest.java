@@ -190,6 +190,7 @@ class RouteTableTest {
                     String[] label = route.label().split(" ", -1);
                     String path = label[1].replace("{base}", "eureka")
                             .replace("{kind}", "vips")
+                            .replace("{folder}", "views")
                             .replace("/{name}", "/page.css")
                             .replaceAll("\\{\\w+}", "x");
                     var answer = node.send(label[0], path, new byte[0]);

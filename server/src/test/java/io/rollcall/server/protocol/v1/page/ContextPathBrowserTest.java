@@ -27,21 +27,23 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
 
     private static void assertPageWorks(LocalNode secured, String origin) {
         InstanceKey order = secured.register("ORDERS", "o-1");
-        open(origin.replace("//", "//ops:" + AccessList.secret("ops") + "@") + "/registry");
-        open(origin + "/registry#filter=o-1");
+        load(origin + "/registry#filter=o-1");
+        logIn("ops", AccessList.secret("ops"));
 
+        see("#instances tbody th", "o-1");
         assertThat(browser.getCurrentUrl()).isEqualTo(origin + "/registry/#filter=o-1");
-        assertThat(rows()).containsExactly("o-1");
         assertThat(browser.findElement(By.linkText("API description")).getDomProperty("href"))
                 .isEqualTo(origin + "/registry/openapi.json");
 
-        click("[aria-label='Drain o-1']");
-        await(() -> secured.held(order).status() == InstanceStatus.OUT_OF_SERVICE);
+        press("Drain");
+        see("dialog pre", "rollcall drain ORDERS o-1 --at " + origin + "/registry");
+        confirm();
+        see("#instances td.action", "Put back");
+        assertThat(secured.held(order).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-        click("#logout");
-        await(() -> browser.findElements(By.id("logout")).isEmpty());
-        browser.get(origin + "/registry/");
-        assertThat(browser.findElements(By.id("registry"))).isEmpty();
+        press("Log out");
+        browser.navigate().refresh();
+        see("#login h1", "Log in to Rollcall");
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks with a browser that pages on another port cannot change the registry. {@code mvn -Pbrowser}. */
+/** Checks with a browser that pages on another port cannot change the registry. */
 class ForeignPageBrowserTest extends HeadlessBrowserTest {
     private static final InstanceKey ONE = new InstanceKey("ORDERS", "o-1");
 

@@ -1,50 +1,49 @@
 package io.rollcall.server.protocol.v1.page;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import java.io.File;
-import java.nio.file.Files;
+import io.rollcall.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
 import org.openqa.selenium.By;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
 
-/** Runs one Chromium for all tests of a class, and a new node for each test. */
+/** Runs one Chromium for all tests of this process, and a new node for each test. A script error fails the test. */
+@Tag("system")
 abstract class HeadlessBrowserTest {
-    /** Time-out for a change to appear. The page polls its node every 1.5 s. */
-    private static final Duration SOON = Duration.ofSeconds(10);
+    private static final String INSTALL = "apt-get install chromium chromium-driver";
 
     @SuppressWarnings("NullAway.Init") // set before all tests, or none is run
     static ChromeDriver browser;
 
     @AutoClose
-    final LocalNode node = new LocalNode();
+    final LocalNode node = new LocalNode("limits.instances=20000");
 
     @BeforeAll
-    static void open(@TempDir Path profile) {
-        Optional<Path> program = onPath("chromium");
-        Optional<Path> driver = onPath("chromedriver");
-        boolean isThere = program.isPresent() && driver.isPresent();
-        if (!isThere) {
-            System.out.println("The browser tests are skipped: they need chromium and chromedriver on the PATH"
-                    + " (Debian: apt-get install chromium chromium-driver)");
+    static void startBrowser() {
+        if (browser != null) {
+            return;
         }
-        assumeTrue(isThere, "no browser");
+        Path program = Needs.program("chromium", INSTALL);
+        Path driver = Needs.program("chromedriver", INSTALL);
         ChromeOptions options = new ChromeOptions()
-                .setBinary(program.orElseThrow().toFile())
+                .setBinary(program.toFile())
                 .addArguments(
                         "--headless",
                         "--disable-gpu",
@@ -53,71 +52,114 @@ abstract class HeadlessBrowserTest {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
-                        "--window-size=1280,900",
-                        "--user-data-dir=" + profile);
+                        "--hide-scrollbars",
+                        "--window-size=1280,1000");
         if ("root".equals(System.getProperty("user.name"))) {
             // Chromium refuses to start its sandbox as root.
             options.addArguments("--no-sandbox");
         }
         browser = new ChromeDriver(
                 new ChromeDriverService.Builder()
-                        .usingDriverExecutable(driver.orElseThrow().toFile())
+                        .usingDriverExecutable(driver.toFile())
+                        .withTimeout(Duration.ofMinutes(2))
                         .build(),
                 options);
+        Runtime.getRuntime().addShutdownHook(new Thread(browser::quit));
     }
 
-    private static Optional<Path> onPath(String program) {
-        return Pattern.compile(Pattern.quote(File.pathSeparator))
-                .splitAsStream(Objects.requireNonNullElse(System.getenv("PATH"), ""))
-                .map(directory -> Path.of(directory, program))
-                .filter(Files::isExecutable)
-                .findFirst();
+    @AfterEach
+    void leavePage() {
+        browser.get("about:blank");
+        assertThat(browser.manage().logs().get(LogType.BROWSER).getAll())
+                .extracting(LogEntry::getMessage)
+                .noneMatch(line -> line.contains("Uncaught") || line.contains("Content Security Policy"));
     }
 
-    @AfterAll
-    static void quit() {
-        if (browser != null) {
-            browser.quit();
-        }
-    }
-
-    /** Opens the page and waits until it shows the first answer. */
-    void look() {
-        lookAt("");
-    }
-
-    /** @param fragment the part of the URL behind the path */
-    void lookAt(String fragment) {
+    /** Opens a view of the node's page, and waits until the page is live. */
+    void look(String fragment) {
         open(node.url() + "/" + fragment);
     }
 
-    /** Opens any address of a page and waits until it shows the first answer. */
     static void open(String url) {
+        load(url);
+        see("#connection", "Live");
+    }
+
+    static void load(String url) {
         browser.get("about:blank");
         browser.get(url);
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> text("#connection"), "live"::equals);
     }
 
-    static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(SOON).until(condition);
+    /** Fills and sends the login form. */
+    static void logIn(String name, String secret) {
+        type("#login [name=name]", name);
+        type("#login [name=secret]", secret);
+        click("#login button");
     }
 
-    static String text(String css) {
-        return browser.findElement(By.cssSelector(css)).getText();
+    static void eventually(ThrowingRunnable assertion) {
+        Awaitility.await()
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(60))
+                .pollInSameThread()
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .atMost(Duration.ofSeconds(Long.getLong("page.wait", 120)))
+                .untilAsserted(assertion);
+    }
+
+    /** Waits until the matching elements have exactly these texts. */
+    static void see(String css, String... expected) {
+        eventually(() -> assertThat(texts(css)).as(css).containsExactly(expected));
+    }
+
+    /** Waits until the matching elements together contain all these texts. */
+    static void read(String css, String... parts) {
+        eventually(() -> assertThat(String.join("\n", texts(css))).as(css).contains(parts));
     }
 
     /** Reads all texts in one script, because the page can change between two calls. */
-    @SuppressWarnings("unchecked") // the script makes a list of strings
     static List<String> texts(String css) {
-        return (List<String>) Objects.requireNonNull(browser.executeScript(
-                "return [...document.querySelectorAll(arguments[0])].map(element => element.textContent)", css));
+        return strings("return [...document.querySelectorAll(arguments[0])].map(each => each.textContent)", css);
+    }
+
+    static List<String> strings(String script, Object... arguments) {
+        List<?> result = (List<?>) Objects.requireNonNull(browser.executeScript(script, arguments));
+        return result.stream().map(String::valueOf).toList();
+    }
+
+    static long number(String expression) {
+        return ((Number) Objects.requireNonNull(browser.executeScript("return " + expression))).longValue();
+    }
+
+    static WebElement element(String css) {
+        return browser.findElement(By.cssSelector(css));
     }
 
     static void click(String css) {
-        browser.findElement(By.cssSelector(css)).click();
+        eventually(() -> element(css).click());
     }
 
-    static List<String> rows() {
-        return texts("tr.instance th");
+    /** Clicks the first link or button with a text. */
+    static void press(String text) {
+        eventually(() -> browser.findElement(By.xpath("(//a|//button)[normalize-space()='" + text + "']"))
+                .click());
+    }
+
+    /** Replaces the content of a field. */
+    static void type(String css, String text) {
+        eventually(() -> browser.executeScript("arguments[0].select()", element(css)));
+        element(css).sendKeys(text);
+    }
+
+    static void choose(String label, String value) {
+        click("select[aria-label='" + label + "'] option[value='" + value + "']");
+    }
+
+    static void confirm() {
+        click("dialog [type=submit]");
+    }
+
+    static void cdp(String command, Map<String, Object> parameters) {
+        browser.executeCdpCommand(command, parameters);
     }
 }

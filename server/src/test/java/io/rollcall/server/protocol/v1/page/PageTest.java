@@ -3,32 +3,51 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.HttpAnswer;
-import java.nio.file.Path;
+import java.net.URI;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the page's files and their headers. The browser tests check their behaviour. */
 class PageTest {
-    private static final Pattern IMPORT = Pattern.compile("from \"\\./([a-z]+\\.js)\"");
+    private static final Pattern REFERENCE = Pattern.compile("(?:from ?|src=|href=)\"([\\w./]+\\.(?:js|css|svg))\"");
 
     @AutoClose
     private final LocalNode node = new LocalNode();
+
+    /** Returns the page and all files that it refers to, by path. */
+    private Map<String, HttpAnswer> files() {
+        Map<String, HttpAnswer> files = new TreeMap<>();
+        Deque<String> unread = new ArrayDeque<>(List.of("/"));
+        for (String path = unread.poll(); path != null; path = unread.poll()) {
+            if (!files.containsKey(path)) {
+                HttpAnswer file = node.get(path, "Accept-Encoding", "gzip, br").expect(200);
+                files.put(path, file);
+                URI base = URI.create(path);
+                REFERENCE
+                        .matcher(file.text())
+                        .results()
+                        .forEach(
+                                found -> unread.add(base.resolve(found.group(1)).getPath()));
+            }
+        }
+        return files;
+    }
 
     @ParameterizedTest
     @CsvSource({
         "/,text/html; charset=utf-8",
         "/page.css,text/css; charset=utf-8",
         "/page.js,text/javascript; charset=utf-8",
-        "/elements.js,text/javascript; charset=utf-8",
+        "/modules/lib/preact.js,text/javascript; charset=utf-8",
         "/icon.svg,image/svg+xml"
     })
     void files_have_a_content_type_and_a_policy_against_foreign_scripts(String path, String type) {
@@ -52,18 +71,6 @@ class PageTest {
     }
 
     @Test
-    void the_document_for_the_page_says_whether_the_node_is_a_demo() {
-        assertThat(node.get("/page.json").text()).contains("\"demo\":false");
-
-        System.setProperty(PageResource.DEMO, "true");
-        try {
-            assertThat(node.get("/page.json").text()).contains("\"demo\":true");
-        } finally {
-            System.clearProperty(PageResource.DEMO);
-        }
-    }
-
-    @Test
     void the_page_has_no_external_resources_and_no_inline_script_or_style() {
         String page = node.get("/").text();
 
@@ -73,61 +80,41 @@ class PageTest {
     }
 
     @Test
-    void each_script_is_served_and_none_inserts_text_as_html() {
-        Set<String> scripts = new TreeSet<>(List.of("page.js"));
-        for (Set<String> unread = scripts; !unread.isEmpty(); ) {
-            Set<String> imported = new TreeSet<>();
-            for (String name : unread) {
-                HttpAnswer script = node.get("/" + name);
-                assertThat(script.status()).as(name).isEqualTo(200);
-                assertThat(script.text())
-                        .as(name)
-                        .doesNotContain("innerHTML")
-                        .doesNotContain("outerHTML")
-                        .doesNotContain("insertAdjacentHTML")
-                        .doesNotContain("document.write")
-                        .doesNotContain("eval(");
-                IMPORT.matcher(script.text()).results().forEach(found -> imported.add(found.group(1)));
-            }
-            imported.removeAll(scripts);
-            scripts.addAll(imported);
-            unread = imported;
-        }
-        assertThat(scripts).hasSize(13);
+    void all_files_together_are_smaller_than_100_kb_and_no_own_script_inserts_html() {
+        Map<String, HttpAnswer> files = files();
+
+        assertThat(files).containsKeys("/modules/lib/uplot.js", "/modules/lib/hooks.js", "/modules/views/picture.js");
+        assertThat(files.values().stream().mapToInt(file -> file.body().length).sum())
+                .isLessThan(100_000);
+        assertThat(node.get("/modules/lib/hooks.js").text()).contains("from\"./preact.js\"");
+        files.keySet().removeIf(path -> path.startsWith("/modules/lib/"));
+        files.forEach((path, file) -> assertThat(file.text())
+                .as(path)
+                .doesNotContainPattern("(?i)(inner|outer|adjacent)HTML|document\\.write|eval\\("));
     }
 
     @Test
-    void a_logout_refuses_a_login_once(@TempDir Path folder) {
-        AccessList list = new AccessList(folder).add("ops", "admin");
-        try (LocalNode secured = LocalNode.of(list.settings(), true)) {
-            String login = AccessList.basic("ops");
-            HttpAnswer refusal =
-                    secured.get("/logout?attempt=7", "Authorization", login).expect(401);
-            assertThat(refusal.header("WWW-Authenticate")).startsWith("Basic ");
-            assertThat(refusal.text()).contains("You are logged out");
+    void an_unchanged_file_is_not_sent_again() {
+        String tag = node.get("/page.js").header("ETag");
 
-            String cookie = refusal.header("Set-Cookie").split(";", -1)[0];
-            HttpAnswer admission = secured.get("/logout?attempt=7", "Authorization", login, "Cookie", cookie)
-                    .expect(303);
-            assertThat(admission.header("Location")).isEqualTo("./");
-            secured.get("/logout?attempt=8", "Authorization", login, "Cookie", cookie)
-                    .expect(401);
-        }
+        node.get("/page.js", "If-None-Match", tag).expect(304);
+        node.get("/page.css", "If-None-Match", tag).expect(200);
     }
 
-    @Test
-    void browsers_open_no_login_dialog_for_requests_of_scripts(@TempDir Path folder) {
-        try (LocalNode secured = LocalNode.of(new AccessList(folder).settings(), true)) {
-            assertThat(secured.get("/page.json", "X-Requested-With", "XMLHttpRequest")
-                            .expect(401)
-                            .header("WWW-Authenticate"))
-                    .isEqualTo("Bearer realm=\"rollcall\"");
-        }
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"gzip|true", "br, GZIP;q=0.5|true", "gzip;q=0|false", "identity|false"})
+    void a_file_is_compressed_if_the_caller_accepts_that(String accepted, boolean isCompressed) {
+        assertThat("gzip"
+                        .equals(node.get("/page.css", "Accept-Encoding", accepted)
+                                .header("Content-Encoding")))
+                .isEqualTo(isCompressed);
     }
 
-    @Test
-    void an_unknown_file_is_answered_404() {
-        node.get("/other.js").expect(404);
-        node.get("/index.html").expect(404);
+    @ParameterizedTest
+    @CsvSource({"/other.js", "/index.html", "/modules/data/none.js", "/modules/data/PageFiles.class"})
+    void an_unknown_file_is_answered_404(String path) {
+        node.get(path).expect(404);
     }
 }

@@ -1,0 +1,97 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.state.ReplicationCounters;
+import io.rollcall.server.protocol.NodeContext;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Samples the node every five seconds, and keeps one hour. That is less than 100 KB whatever callers do, so it belongs to
+ * the part of the heap that the budget leaves to the node itself. Thread-safe.
+ */
+final class LastHour {
+    static final Duration STEP = Duration.ofSeconds(5);
+    static final int MOST_SAMPLES = 721;
+
+    private final NodeContext node;
+    private final Loop loop;
+    private final LongAdder changes = new LongAdder();
+    private final Deque<Totals> samples = new ArrayDeque<>();
+
+    /** {@code renewals} and {@code changes} count since the node's start. */
+    private record Totals(long at, long nanos, StatusCounts statuses, long renewals, long changes, long lagMillis) {}
+
+    LastHour(NodeContext node) {
+        this.node = node;
+        this.loop = node.environment().loop("last-hour");
+    }
+
+    void start() {
+        node.reader().changes().subscribe(key -> changes.increment());
+        sample();
+    }
+
+    private void sample() {
+        loop.after(STEP, this::sample);
+        ReplicationCounters counters = node.core().replica().counters();
+        Totals now = new Totals(
+                node.environment().wall().millis(),
+                loop.nanos(),
+                node.reader().namespaces().values().stream()
+                        .reduce(StatusCounts.ZERO, (sum, more) -> sum.replaced(StatusCounts.ZERO, more)),
+                counters.of(ReplicationCounter.RENEWED_HOME) + counters.of(ReplicationCounter.RENEWED_FORWARDED),
+                changes.sum(),
+                node.peers().view().peers().stream()
+                        .mapToLong(peer -> peer.backlog().age().toMillis())
+                        .max()
+                        .orElse(0));
+        synchronized (this) {
+            // A plot needs rising times, also after the clock was set back.
+            while (!samples.isEmpty() && samples.getLast().at >= now.at) {
+                samples.removeLast();
+            }
+            if (samples.size() == MOST_SAMPLES) {
+                samples.removeFirst();
+            }
+            samples.addLast(now);
+        }
+    }
+
+    synchronized PageDocuments.Series series() {
+        List<PageDocuments.Point> points = new ArrayList<>();
+        Totals before = null;
+        for (Totals now : samples) {
+            if (before != null) {
+                points.add(point(before, now));
+            }
+            before = now;
+        }
+        return new PageDocuments.Series(points);
+    }
+
+    private static PageDocuments.Point point(Totals before, Totals now) {
+        Map<String, Integer> statuses = new TreeMap<>();
+        for (InstanceStatus status : InstanceStatus.values()) {
+            if (now.statuses.of(status) > 0) {
+                statuses.put(status.name(), now.statuses.of(status));
+            }
+        }
+        double minutes = Math.max(1, now.nanos - before.nanos) / 60e9;
+        return new PageDocuments.Point(
+                now.at,
+                statuses,
+                Math.round((now.renewals - before.renewals) / minutes),
+                Math.round((now.changes - before.changes) / minutes),
+                now.lagMillis);
+    }
+}

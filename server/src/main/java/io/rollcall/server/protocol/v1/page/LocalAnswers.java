@@ -1,0 +1,228 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.lease.Protection;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.Release;
+import io.rollcall.server.protocol.NodeContext;
+import io.rollcall.server.protocol.v1.ClusterResource;
+import io.rollcall.server.protocol.v1.HistoryResource;
+import io.rollcall.server.protocol.v1.InstanceReport;
+import io.rollcall.server.protocol.v1.InstanceResponses;
+import io.rollcall.server.protocol.v1.ProtectionResource;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.protocol.v1.why.InstanceStory;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.history.EventType;
+import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.history.InstanceHistory.EventOf;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a {@link Question} from what this node knows. Never waits. Thread-safe. */
+final class LocalAnswers {
+    static final int MOST_EVENTS = 500;
+    static final int MOST_HELD = 5_000;
+
+    private static final Duration LOST_FOR = Duration.ofHours(1);
+
+    /** Nacos clients get this metadata. */
+    private static final String PROTOCOL = "rollcall.protocol";
+
+    private final NodeContext node;
+    private final Registry registry;
+    private final String name;
+    private final HistoryResource histories;
+    private volatile @Nullable Supplier<Optional<String>> demoOutage;
+
+    LocalAnswers(NodeContext node) {
+        this.node = node;
+        registry = node.registry();
+        name = node.config().get(Keys.NAME);
+        histories = new HistoryResource(registry.history(), name);
+    }
+
+    void markAsDemo(Supplier<Optional<String>> outage) {
+        demoOutage = outage;
+    }
+
+    /** Needs no other node, so the page also learns from it whether this one answers. */
+    PageDocuments.PageState state(Namespace namespace) {
+        Instant now = node.environment().wall().instant();
+        long since = now.minus(LOST_FOR).toEpochMilli();
+        Stream<EventOf> lost = registry.history().gone().stream()
+                .filter(each -> each.event().type() != EventType.CANCELLED
+                        && each.event().atMillis() >= since);
+        Question all = new Question(Question.Topic.GONE, namespace.name(), "", List.of(), "", false);
+        return new PageDocuments.PageState(
+                name,
+                Release.VERSION,
+                now.toString(),
+                demoOutage != null,
+                new Answers(List.of(newest(lost, all)), List.of()).events());
+    }
+
+    NodeAnswer answer(Question question) {
+        InstanceHistory history = registry.history();
+        return switch (question.topic()) {
+            case GLANCE -> new NodeAnswer(name, glance(question.scope()), List.of(), null, Map.of());
+            case LEASES -> new NodeAnswer(name, null, leases(question), null, Map.of());
+            case STORY -> new NodeAnswer(name, null, List.of(), findings(question), Map.of());
+            case CHANGES -> newest(history.latest(application(question)).stream(), question);
+            case GONE -> newest(history.gone().stream(), question);
+        };
+    }
+
+    private static @Nullable String application(Question question) {
+        return question.app().isEmpty() ? null : question.scope().stored(question.app());
+    }
+
+    /** Returns the newest of the events that the question asks for. */
+    private NodeAnswer newest(Stream<EventOf> events, Question question) {
+        Namespace namespace = question.scope();
+        String app = application(question);
+        List<String> words = List.of(question.filter().toLowerCase(Locale.ROOT).split("\\s+", -1));
+        List<EventOf> wanted = events.filter(each -> app == null
+                        ? Namespace.of(each.key()).equals(namespace)
+                        : each.key().app().equals(app))
+                .filter(each -> question.filter().isBlank() || words.stream().allMatch(text(each)::contains))
+                .sorted(Comparator.comparingLong(each -> each.event().atMillis()))
+                .toList();
+        Map<String, HistoryDocument> byApplication = wanted.stream()
+                .skip(Math.max(0, wanted.size() - MOST_EVENTS))
+                .collect(Collectors.groupingBy(
+                        each -> Namespace.shown(each.key().app()),
+                        TreeMap::new,
+                        Collectors.collectingAndThen(
+                                Collectors.toList(), own -> histories.document(own, question.showsAuthors()))));
+        return new NodeAnswer(name, null, List.of(), null, byApplication);
+    }
+
+    /** Leaves out the author, whom not every reader may learn. */
+    private static String text(EventOf each) {
+        return String.join(
+                        "\n",
+                        Namespace.shown(each.key().app()),
+                        each.key().id(),
+                        each.event().says())
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private PageDocuments.Glance glance(Namespace namespace) {
+        Map<String, String> links = new TreeMap<>();
+        for (ClusterView.Peer peer : node.peers().view().peers()) {
+            if (peer.link() != ClusterView.Link.SELF && peer.link() != ClusterView.Link.DUPLICATE) {
+                peer.node()
+                        .ifPresent(other -> links.put(other.name(), peer.link().name()));
+            }
+        }
+        Protection protection = registry.protection(namespace);
+        Instant since = Instant.ofEpochMilli(protection.sinceMillis());
+        List<PageDocuments.Hold> holds = new ArrayList<>();
+        holds.add(hold(null, since, null, protection.reason(), protection.held()));
+        for (Protection.SilentHome home : protection.silentHomes()) {
+            holds.add(hold(home.node(), home.since(), home.until(), home.reason(), home.held()));
+        }
+        holds.removeIf(hold -> hold.count() == 0);
+        Supplier<Optional<String>> outage = demoOutage;
+        return new PageDocuments.Glance(
+                name, links, holds, outage == null ? null : outage.get().orElse(null));
+    }
+
+    private static PageDocuments.Hold hold(
+            @Nullable String silentNode,
+            Instant since,
+            @Nullable Instant until,
+            String reason,
+            List<InstanceKey> keys) {
+        List<ProtectionDocument.Held> held = keys.stream()
+                .limit(MOST_HELD)
+                .map(key -> new ProtectionDocument.Held(Namespace.shown(key.app()), key.id()))
+                .toList();
+        return new PageDocuments.Hold(
+                silentNode, since.toString(), until == null ? null : until.toString(), reason, keys.size(), held);
+    }
+
+    private List<PageDocuments.LeaseFacts> leases(Question question) {
+        InstanceReport report = new InstanceReport(registry);
+        List<PageDocuments.LeaseFacts> leases = new ArrayList<>();
+        for (InstanceKey key : question.keys()) {
+            LiveInstance instance = registry.get(key);
+            if (instance != null) {
+                leases.add(lease(report.of(instance), question.showsAuthors() ? registrar(key) : null));
+            }
+        }
+        return leases;
+    }
+
+    private PageDocuments.LeaseFacts lease(ListedInstance listed, @Nullable String registrar) {
+        boolean isHome = listed.vouchedBy() == null;
+        String protocol = "nacos".equals(listed.metadata().get(PROTOCOL))
+                ? "Nacos"
+                : listed.onlyThroughEureka() ? "Eureka server" : "HTTP";
+        return new PageDocuments.LeaseFacts(
+                listed.id(),
+                listed.isPersistent() ? null : Objects.requireNonNullElse(listed.vouchedBy(), name),
+                isHome ? listed.renewedSecondsAgo() : null,
+                isHome ? listed.leaseSecondsLeft() : null,
+                protocol,
+                registrar);
+    }
+
+    /** Null unless this node received the last registration and remembers it. */
+    private @Nullable String registrar(InstanceKey key) {
+        return registry.history().of(key).stream()
+                .filter(event -> event.type() == EventType.REGISTERED)
+                .reduce((earlier, later) -> later)
+                .map(event -> Documents.textOrNull(event.by()))
+                .orElse(null);
+    }
+
+    private NodeAnswer.Findings findings(Question question) {
+        InstanceKey key = question.keys().get(0);
+        Instant now = node.environment().wall().instant();
+        HistoryDocument history = histories.document(
+                registry.history().of(key).stream()
+                        .map(event -> new EventOf(key, event))
+                        .toList(),
+                question.showsAuthors());
+        List<String> memory = InstanceStory.ofMemory(history, now);
+        LiveInstance instance = registry.get(key);
+        if (instance == null) {
+            ClusterDocument cluster = new ClusterResource(
+                            node::report, node.access(), registry, node.config().get(Keys.LIMIT_INSTANCES))
+                    .document(null);
+            return new NodeAnswer.Findings(null, null, history, joined(InstanceStory.ofMissing(cluster), memory));
+        }
+        InstanceFacts facts = new InstanceFacts(
+                new InstanceResponses(registry, node.reader()).document(instance, registry.entry(key)),
+                new InstanceReport(registry).of(instance));
+        ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
+        List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, now);
+        return new NodeAnswer.Findings(facts.document(), facts.listed(), history, joined(story, memory));
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

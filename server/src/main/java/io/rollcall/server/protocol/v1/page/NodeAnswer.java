@@ -1,0 +1,43 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.protocol.v1.why.NodeFindings;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer of one node to a {@link Question}. The parts that the topic does not need are null or empty.
+ *
+ * @param histories by the name of the application
+ */
+record NodeAnswer(
+        String node,
+        PageDocuments.@Nullable Glance glance,
+        List<PageDocuments.LeaseFacts> leases,
+        @Nullable Findings findings,
+        Map<String, HistoryDocument> histories) {
+
+    /** What the node knows of one instance. The first two are null unless it lists the instance. */
+    record Findings(
+            @Nullable InstanceDocument document,
+            @Nullable ListedInstance listed,
+            HistoryDocument history,
+            List<String> story) {}
+
+    NodeFindings findings(InstanceKey key) {
+        Findings found = Objects.requireNonNull(findings);
+        Optional<InstanceFacts> facts = found.document == null || found.listed == null
+                ? Optional.empty()
+                : Optional.of(new InstanceFacts(found.document, found.listed));
+        String unknown = Namespace.shown(key.app()) + " has no instance with the id " + key.id();
+        return new NodeFindings(node, facts, facts.isPresent() ? "" : unknown, found.history, found.story);
+    }
+}

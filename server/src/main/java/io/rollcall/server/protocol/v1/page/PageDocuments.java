@@ -1,0 +1,112 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.why.PastEvent;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The documents that the page reads. They change with the page, so they are not part of the API. */
+final class PageDocuments {
+    private PageDocuments() {}
+
+    /** @param lost the instances that went in the last hour without a cancellation */
+    record PageState(String node, String version, String now, boolean demo, List<Happening> lost) {}
+
+    /** An event with its instance; see {@code PastEvent}. */
+    record Happening(
+            String app, String id, String at, String event, String says, @Nullable String by, String node, int times) {
+        static Happening of(String app, PastEvent past) {
+            return new Happening(
+                    app,
+                    past.id(),
+                    past.at().toString(),
+                    past.event(),
+                    past.says(),
+                    past.by().orElse(null),
+                    past.node(),
+                    past.times());
+        }
+    }
+
+    /** @param changes newest first */
+    record Happenings(List<Happening> changes) {}
+
+    /** @param nodes those that answered, this one first */
+    record Glances(List<Glance> nodes) {}
+
+    /**
+     * The state of one node.
+     *
+     * @param links the state of its link to each peer, by name
+     * @param outage describes the outage that a demo stages there
+     */
+    record Glance(String node, Map<String, String> links, List<Hold> holds, @Nullable String outage) {}
+
+    /**
+     * Instances that a node lists although they do not renew.
+     *
+     * @param silentNode their home; null if self-preservation holds the node's own instances
+     * @param held the first ones of {@code count}
+     */
+    record Hold(
+            @Nullable String silentNode,
+            String since,
+            @Nullable String until,
+            String reason,
+            int count,
+            List<ProtectionDocument.Held> held) {}
+
+    record Leases(List<LeaseFacts> leases) {}
+
+    /**
+     * The lease of an instance, and where it came from.
+     *
+     * @param home null for a persistent entry
+     * @param renewedSecondsAgo null unless the home has answered, like {@code secondsLeft}
+     */
+    record LeaseFacts(
+            String id,
+            @Nullable String home,
+            @Nullable Long renewedSecondsAgo,
+            @Nullable Long secondsLeft,
+            String protocol,
+            @Nullable String registeredBy) {
+        /** Combines what two nodes know. */
+        LeaseFacts with(LeaseFacts other) {
+            LeaseFacts best = renewedSecondsAgo == null && other.renewedSecondsAgo != null ? other : this;
+            String author = registeredBy == null ? other.registeredBy : registeredBy;
+            return new LeaseFacts(id, best.home, best.renewedSecondsAgo, best.secondsLeft, best.protocol, author);
+        }
+    }
+
+    /**
+     * What {@code rollcall why} says of an instance.
+     *
+     * @param events newest first
+     * @param notAsked the names of the nodes that did not answer
+     */
+    record Story(
+            String cause,
+            String next,
+            InstanceDocument.@Nullable HealthCheck check,
+            List<AtNode> nodes,
+            List<Happening> events,
+            List<String> notAsked) {}
+
+    record AtNode(String node, boolean known, List<String> story) {}
+
+    record Series(List<Point> samples) {}
+
+    /**
+     * The node at one moment.
+     *
+     * @param at milliseconds since the epoch
+     * @param renewals a minute since the point before, like {@code changes}
+     * @param lagMillis the age of the oldest write that a peer has not acknowledged
+     */
+    record Point(long at, Map<String, Integer> statuses, long renewals, long changes, long lagMillis) {}
+
+    record Token(String token) {}
+}

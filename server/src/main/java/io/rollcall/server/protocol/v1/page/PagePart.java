@@ -1,0 +1,38 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The page of one node. */
+public final class PagePart implements Feature.Part {
+    private final NodeContext node;
+    private final LocalAnswers local;
+    private final Inquiries inquiries;
+    private final LastHour lastHour;
+
+    PagePart(NodeContext node) {
+        this.node = node;
+        local = new LocalAnswers(node);
+        inquiries = new Inquiries(node, local);
+        lastHour = new LastHour(node);
+    }
+
+    /** Makes the page say that this node is a demo. Any thread calls {@code outage} for a sentence about a staged one. */
+    public void markAsDemo(Supplier<Optional<String>> outage) {
+        local.markAsDemo(outage);
+    }
+
+    @Override
+    public List<?> routes() {
+        return List.of(new PageFiles(), new PageResource(node, local, inquiries, lastHour));
+    }
+
+    @Override
+    public void start() {
+        node.peers().onInquiry(inquiries::answer);
+        lastHour.start();
+    }
+}

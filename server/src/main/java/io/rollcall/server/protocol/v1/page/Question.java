@@ -1,0 +1,32 @@
+package io.rollcall.server.protocol.v1.page;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import java.util.List;
+
+/**
+ * What the page wants to know of every node. It travels between nodes as JSON, so later releases may only add fields and
+ * topics.
+ *
+ * @param app without its namespace; empty for all applications
+ * @param filter words that an event must contain, with blanks between them
+ * @param showsAuthors whether the asker may see who caused an event
+ */
+record Question(Topic topic, String namespace, String app, List<String> ids, String filter, boolean showsAuthors) {
+    /** Each topic fills one part of the {@link NodeAnswer}. */
+    enum Topic {
+        GLANCE,
+        LEASES,
+        STORY,
+        CHANGES,
+        GONE
+    }
+
+    Namespace scope() {
+        return new Namespace(namespace);
+    }
+
+    List<InstanceKey> keys() {
+        return ids.stream().map(id -> scope().key(app, id)).toList();
+    }
+}

@@ -1,0 +1,237 @@
+// The changes that the page makes, each with the command that does the same.
+
+import { namespace, PUBLIC, ROOT } from "./address.js";
+import { keyOf } from "./registry.js";
+import { asError, change, inNamespace, read, Refusal } from "./requests.js";
+import { count, plain, printable, quoted } from "./words.js";
+
+/** @typedef {import("./registry.js").Instance} Instance */
+
+/**
+ * @typedef {object} Action It keeps the instances and the namespace that it was made for.
+ * @property {string} title a question
+ * @property {string} effect
+ * @property {string} verb the label of the button
+ * @property {string[]} commands
+ * @property {boolean} [isDestructive]
+ * @property {() => Promise<string>} run returns what happened
+ */
+
+const DRAIN_WAIT_SECONDS = 10;
+
+/** A browser has six connections to a node. The watch and the polls need the others. */
+const PARALLEL_REQUESTS = 3;
+
+/** @param {string[]} words */
+function command(...words) {
+  const scope = namespace() === PUBLIC ? [] : ["--namespace", namespace()];
+  return ["rollcall", ...words, ...scope, "--at", ROOT.replace(/\/$/, "")].map(quoted).join(" ");
+}
+
+/** @param {InstanceName} instance */
+const segments = ({ app, id }) => `${encodeURIComponent(app)}/${encodeURIComponent(id)}`;
+
+/** @param {InstanceName} instance */
+const pathOf = (instance) => inNamespace(`api/v1/instances/${segments(instance)}`);
+
+/**
+ * Runs all steps, also after a failure, and then throws the first failure.
+ * @param {(() => Promise<unknown>)[]} steps
+ */
+async function runAll(steps) {
+  const waiting = [...steps];
+  /** @type {Error[]} */
+  const failures = [];
+  const work = async () => {
+    for (let step = waiting.shift(); step; step = waiting.shift()) {
+      await step().catch((failure) => failures.push(asError(failure)));
+    }
+  };
+  await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, work));
+  if (failures.length === 0) return;
+  if (steps.length === 1) throw failures[0];
+  throw new Error(`${failures.length} of ${steps.length} changes failed: ${failures[0].message}`);
+}
+
+/** The drains that this page began, by path. @type {Map<string, {report: DrainReport, doneAt: number}>} */
+const drains = new Map();
+
+/**
+ * Says how far clients know of a drain that this page began; null without one.
+ * @param {InstanceName} instance
+ * @returns {{mark: string, text: string} | null}
+ */
+export function drainProgress(instance) {
+  const drained = drains.get(pathOf(instance));
+  if (drained === undefined) return null;
+  if (!drained.report.complete) {
+    const late = drained.report.nodes.filter(({ state }) => state !== "TOLD").map(({ name }) => name);
+    return { mark: "not all know", text: `Clients of these nodes may still call it: ${late.join(", ")}.` };
+  }
+  const seconds = Math.ceil((drained.doneAt - Date.now()) / 1000);
+  return seconds > 0
+    ? { mark: `wait ${seconds} s`, text: `Clients that poll need ${seconds} s more. Do not stop it yet.` }
+    : { mark: "drained", text: "All clients know that it is out of service. You can stop it." };
+}
+
+/** @param {Instance} instance */
+function drainStep(instance) {
+  const path = pathOf(instance);
+  const query = `wait=${DRAIN_WAIT_SECONDS}s&ephemeral=${instance.mode === "ephemeral"}`;
+  return async () => {
+    const report = await change("POST", `${path}/drain?${query}`, { waitMillis: DRAIN_WAIT_SECONDS * 1000 });
+    drains.set(path, { report, doneAt: Date.now() + report.slowestPollMillis });
+  };
+}
+
+/**
+ * Warns of applications that have no instance up without the given ones.
+ * @param {Instance[]} leaving
+ * @param {import("./registry.js").Registry} registry
+ */
+function lastOnes(leaving, registry) {
+  const keys = new Set(leaving.map(keyOf));
+  const apps = new Set(leaving.filter(({ status }) => status === "UP").map(({ app }) => app));
+  const emptied = [...apps].filter((app) =>
+    registry.instancesOf(app).every((other) => other.status !== "UP" || keys.has(keyOf(other))));
+  return emptied.length === 0 ? "" : ` This leaves no instance up in ${emptied.join(", ")}.`;
+}
+
+/** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
+export function drain(instance, registry) {
+  const step = drainStep(instance);
+  return {
+    title: `Drain ${instance.id} of ${instance.app}?`,
+    effect: `Clients stop calling it until somebody puts it back.${lastOnes([instance], registry)}`,
+    verb: "Drain",
+    commands: [command("drain", instance.app, instance.id)],
+    run: () => step().then(() => `${instance.id}: ${drainProgress(instance)?.text ?? "drained"}`),
+  };
+}
+
+/**
+ * @param {string} host
+ * @param {Instance[]} instances
+ * @param {import("./registry.js").Registry} registry
+ * @returns {Action}
+ */
+export function drainHost(host, instances, registry) {
+  const steps = instances.map(drainStep);
+  return {
+    title: `Drain ${count(instances.length, "instance")} on ${host}?`,
+    effect: `Clients stop calling them until somebody puts them back.${lastOnes(instances, registry)}`,
+    verb: "Drain host",
+    commands: instances.map(({ app, id }) => command("drain", app, id)),
+    run: () => runAll(steps).then(() => `${host}: its instances are out of service. Wait until each says "drained".`),
+  };
+}
+
+/** @param {Instance} instance @returns {Action} */
+export function putBack(instance) {
+  const path = pathOf(instance);
+  const status = inNamespace(`eureka/apps/${segments(instance)}/status`);
+  return {
+    title: `Put ${instance.id} of ${instance.app} back?`,
+    effect: "This removes the override. The instance gets the status that it reports itself.",
+    verb: "Put back",
+    commands: [command("override", instance.app, instance.id, "none")],
+    run: async () => {
+      // Without a value, the status would be UNKNOWN until the instance registers again.
+      await change("DELETE", `${status}?value=${(await read(path)).stated}`);
+      drains.delete(path);
+      return `${instance.id} has no override any more.`;
+    },
+  };
+}
+
+/** @param {Instance} instance @param {string} status @returns {Action} */
+export function setStatus(instance, status) {
+  const path = pathOf(instance);
+  return {
+    title: `Set the status of ${instance.id} of ${instance.app}?`,
+    effect: "The override stays, also after a restart of the instance, until somebody puts the instance back.",
+    verb: "Set status",
+    commands: [command("override", instance.app, instance.id, status)],
+    run: async () => {
+      await change("PUT", `${path}/override?status=${status}`);
+      drains.delete(path);
+      return `${instance.id} is set to ${plain(status)}.`;
+    },
+  };
+}
+
+/** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
+export function remove(instance, registry) {
+  const path = `${pathOf(instance)}?ephemeral=${instance.mode === "ephemeral"}`;
+  const effect = instance.mode === "persistent"
+    ? "It stays away until somebody registers it again."
+    : "If its process runs, it registers again with its next renewal. To keep calls away from it, drain it instead.";
+  return {
+    title: `Remove ${instance.id} from ${instance.app}?`,
+    effect: effect + lastOnes([instance], registry),
+    verb: "Remove",
+    isDestructive: true,
+    commands: [command("cancel", instance.app, instance.id)],
+    run: () => change("DELETE", path).then(() => `${instance.id} is removed.`),
+  };
+}
+
+/** @param {NodeGlance[]} nodes */
+export const heldAt = (nodes) => nodes.flatMap(({ holds }) => holds.flatMap(({ held }) => held));
+
+/** @param {string} app @param {InstanceName[]} held @returns {Action} */
+export function release(app, held) {
+  const glances = inNamespace("page/nodes");
+  const paths = new Map(held.map((instance) => [keyOf(instance), `${pathOf(instance)}?ephemeral=true`]));
+  /** @param {unknown} failure */
+  const unlessGone = (failure) => {
+    if (!(failure instanceof Refusal && failure.status === 404)) throw failure;
+  };
+  return {
+    title: `Release ${count(held.length, "held instance")} of ${app}?`,
+    effect: "This removes them, so clients stop calling them. One that still runs registers again.",
+    verb: "Release",
+    isDestructive: true,
+    commands: held.map(({ id }) => command("cancel", app, id)),
+    run: async () => {
+      // An instance may have renewed while the question was open.
+      const still = new Set(heldAt((await read(glances)).nodes).map(keyOf));
+      const due = [...paths].filter(([key]) => still.has(key));
+      await runAll(due.map(([, path]) => () => change("DELETE", path).catch(unlessGone)));
+      return `${app}: released ${count(due.length, "instance")}.`;
+    },
+  };
+}
+
+/** @typedef {{app: string, id: string, host: string, port: string, check: string, metadata: string}} Entry */
+
+/** @param {Entry} entry @returns {Action} */
+export function createEntry(entry) {
+  const [app, host] = [entry.app.trim().toUpperCase(), entry.host.trim()];
+  const id = entry.id.trim() || `${host}:${entry.port}`;
+  const lines = entry.metadata.split("\n").map((line) => line.trim()).filter(Boolean);
+  const pairs = entry.check ? [...lines, `rollcall.check=${entry.check}`] : lines;
+  const path = `${pathOf({ app, id })}?ephemeral=false`;
+  const options = ["--id", host ? id : "ID", "--host", host || "HOST", "--port", entry.port || "PORT"];
+  options.push(...pairs.flatMap((pair) => ["--metadata", pair]));
+  return {
+    title: "Create a persistent entry",
+    effect: "It needs no renewals, and stays until somebody removes it.",
+    verb: "Create",
+    commands: [command("register", app || "APP", "--persistent", ...options)],
+    run: async () => {
+      const wrong = pairs.find((pair) => pair.indexOf("=") < 1);
+      if (wrong !== undefined) throw new Error(`write metadata as key=value, not as "${printable(wrong)}"`);
+      const metadata = Object.fromEntries(pairs.map((pair) => pair.split(/=(.*)/s, 2).map((part) => part.trim())));
+      const instance = {
+        instanceId: id, app, hostName: host, ipAddr: host, status: "UP", vipAddress: app.toLowerCase(), metadata,
+        port: { $: Number(entry.port), "@enabled": "true" },
+        dataCenterInfo: { "@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", name: "MyOwn" },
+      };
+      await change("PUT", path, { body: { instance }, headers: { "If-None-Match": "*" } }).catch((failure) => {
+        throw failure.status === 412 ? new Error(`${app} already has an entry with the id ${id}`) : failure;
+      });
+      return `${id} is registered in ${app}.`;
+    },
+  };
+}

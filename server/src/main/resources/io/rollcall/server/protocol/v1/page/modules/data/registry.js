@@ -1,0 +1,102 @@
+// The page's copy of the instances of one namespace.
+
+export const STATUSES = ["UP", "DOWN", "STARTING", "OUT_OF_SERVICE", "UNKNOWN"];
+
+const INTERNAL_KEY = /^(@class$|rollcall\.)/;
+
+/** @typedef {ReturnType<typeof fromEureka>} Instance */
+
+/** @param {string} host @param {number} port */
+const withPort = (host, port) => `${host.includes(":") ? `[${host}]` : host}:${port}`;
+
+/** @param {EurekaInstance} sent */
+function fromEureka(sent) {
+  const all = sent.metadata ?? {};
+  const cloud = sent.dataCenterInfo?.metadata ?? {};
+  const id = sent.instanceId || cloud["instance-id"] || sent.hostName;
+  const ports = [sent.port, sent.securePort]
+    .flatMap((port) => (String(port?.["@enabled"]) === "true" && port ? port.$ : []));
+  /** @param {string} host */
+  const addresses = (host) => (ports.length === 0 ? [host] : ports.map((port) => withPort(host, port)));
+  const metadata = Object.entries(all).filter(([key]) => !INTERNAL_KEY.test(key));
+  const searched = [sent.app, id, ...addresses(sent.hostName), ...addresses(sent.ipAddr)];
+  return {
+    app: sent.app,
+    id,
+    status: sent.status,
+    override: sent.overriddenStatus && sent.overriddenStatus !== "UNKNOWN" ? sent.overriddenStatus : null,
+    host: sent.hostName,
+    ip: sent.ipAddr,
+    addresses: addresses(sent.hostName),
+    zone: all.zone ?? cloud["availability-zone"] ?? "",
+    mode: all["rollcall.ephemeral"] === "false" ? "persistent" : "ephemeral",
+    vip: sent.vipAddress ?? "",
+    homePage: sent.homePageUrl ?? "",
+    statusPage: sent.statusPageUrl ?? "",
+    registeredAt: sent.leaseInfo?.registrationTimestamp ?? 0,
+    metadata,
+    text: [...searched, ...metadata.map((pair) => pair.join("="))].join("\n").toLowerCase(),
+  };
+}
+
+/** A key for maps. An application's name has no slash. @param {InstanceName} instance */
+export const keyOf = ({ app, id }) => `${app}/${id}`;
+
+/** Orders `shop-2` before `shop-10`. */
+export const naturally = new Intl.Collator("en", { numeric: true }).compare;
+
+export class Registry {
+  /** @type {Map<string, Map<string, Instance>>} by application and id */
+  applications = new Map();
+
+  /** @param {InstanceName} name */
+  get({ app, id }) {
+    return this.applications.get(app)?.get(id);
+  }
+
+  /** @param {string} app */
+  instancesOf(app) {
+    return [...(this.applications.get(app)?.values() ?? [])];
+  }
+
+  all() {
+    return [...this.applications.keys()].flatMap((app) => this.instancesOf(app));
+  }
+
+  /** @param {EurekaInstance} sent */
+  put(sent) {
+    const instance = fromEureka(sent);
+    const instances = this.applications.get(instance.app) ?? new Map();
+    this.applications.set(instance.app, instances.set(instance.id, instance));
+  }
+
+  /** @param {WatchChange} change */
+  apply(change) {
+    if (change.action !== "DELETED") {
+      this.put(change.instance);
+      return;
+    }
+    const instances = this.applications.get(change.app);
+    instances?.delete(change.id);
+    if (instances?.size === 0) this.applications.delete(change.app);
+  }
+}
+
+/** @param {string} text */
+export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
+
+/** Returns the statuses of an address, without unknown ones. @param {string} list */
+export const statusesOf = (list) => list.split(",").filter((status) => STATUSES.includes(status));
+
+/**
+ * Returns the test of the search, the zone and the mode. Each word must occur in a name, an address or the metadata.
+ * @param {{filter: string, zone: string, mode: string}} address
+ * @returns {(instance: Instance) => boolean}
+ */
+export function matcher({ filter, zone, mode }) {
+  const words = wordsOf(filter);
+  return (instance) =>
+    (zone === "" || instance.zone === zone) &&
+    (mode === "" || instance.mode === mode) &&
+    words.every((word) => instance.text.includes(word));
+}

@@ -1,0 +1,24 @@
+// What an identity may do. The page offers only that; the node checks each request itself.
+
+/** @param {Identity | null} identity */
+export const mayOperate = (identity) => identity?.role === "operate" || identity?.role === "admin";
+
+/** Whether the identity may change the instances of some application. @param {Identity | null} identity */
+export const mayRegister = (identity) => mayOperate(identity) || identity?.role === "register";
+
+/** @param {Identity | null} identity @param {string} app */
+export function mayChange(identity, app) {
+  /** @param {string} pattern */
+  const matches = (pattern) => {
+    const parts = pattern.split("*").map((part) => part.replace(/[^\w]/g, "\\$&"));
+    return new RegExp(`^${parts.join(".*")}$`, "is").test(app);
+  };
+  return mayOperate(identity) || (identity?.role === "register" && identity.patterns.some(matches));
+}
+
+/** @param {Identity} identity */
+export function rightsOf({ role, patterns }) {
+  if (role === "admin") return "may change everything";
+  if (role === "operate" || patterns.includes("*")) return "may change all instances";
+  return role === "register" ? `may change ${patterns.join(", ")}` : "may only read";
+}

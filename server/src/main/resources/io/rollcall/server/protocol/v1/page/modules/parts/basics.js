@@ -1,0 +1,142 @@
+// Small components that all views use.
+
+import { h } from "../lib/preact.js";
+import { useState } from "../lib/hooks.js";
+import { toneOf } from "../data/health.js";
+import { STATUSES } from "../data/registry.js";
+import { capital, number, plain, printable, sentence } from "../data/words.js";
+
+/** Text from a client. It cannot change the direction of the text around it. @param {string} text */
+export const foreign = (text) => h("bdi", null, printable(text));
+
+/** @param {Child} text */
+export const quiet = (text) => h("span", { class: "quiet" }, text);
+
+export const NONE = "–";
+
+/** A word behind a coloured dot. @param {Tone} tone @param {string} word */
+export const state = (tone, word) => h("span", { class: `state ${tone}` }, word);
+
+/** @param {string} name */
+export const status = (name) => state(toneOf(name), capital(plain(name)));
+
+/** @param {Tone} tone @param {string} word @param {string} explanation */
+export const mark = (tone, word, explanation) => h("span", { class: `mark ${tone}`, title: explanation }, word);
+
+/**
+ * @param {string} label
+ * @param {() => void} onClick
+ * @param {{class?: string, "aria-label"?: string}} more
+ */
+export const button = (label, onClick, more = {}) => h("button", { type: "button", onClick, ...more }, label);
+
+/** @param {Event} event */
+export const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
+
+/**
+ * @param {string} label
+ * @param {string} value
+ * @param {string[][]} options value and text of each
+ * @param {(value: string) => void} choose
+ */
+export function select(label, value, options, choose) {
+  const all = options.some(([each]) => each === value) ? options : [...options, [value, value]];
+  return h("select", { "aria-label": label, value, onChange: (/** @type {Event} */ event) => choose(valueOf(event)) },
+    all.map(([each, text]) => h("option", { key: each, value: each }, printable(text))));
+}
+
+/**
+ * @param {string} id
+ * @param {string} title
+ * @param {Child} aside stands beside the title
+ * @param {Child[]} children
+ */
+export const card = (id, title, aside, ...children) =>
+  h("section", { id, key: id, class: "card", "aria-labelledby": `${id}-title` },
+    h("header", null, h("h2", { id: `${id}-title` }, title), aside && h("span", { class: "quiet" }, aside)),
+    ...children);
+
+/** @param {Child[]} children */
+export const empty = (...children) => h("p", { class: "empty" }, ...children);
+
+/** Stands in for a document that has not arrived. @param {Error | null} failure */
+export const pending = (failure) =>
+  empty(failure === null ? "Loading…" : "status" in failure ? sentence(failure.message) : "The node does not answer.");
+
+/** The title of a view. It takes the focus after a navigation. @param {Child[]} children */
+export const heading = (...children) => h("h1", { tabIndex: -1 }, ...children);
+
+/** The shares of the statuses. The numbers stand beside it as text. @param {Record<string, number>} statuses */
+export const statusBar = (statuses) =>
+  h("span", { class: "bar", "aria-hidden": true }, STATUSES.filter((name) => statuses[name] > 0).map((name) =>
+    h("span", { key: name, class: toneOf(name), style: { flexGrow: statuses[name] } })));
+
+/**
+ * @template T
+ * @typedef {object} Column
+ * @property {string} title
+ * @property {string} name the class of its cells, and its name in the URL
+ * @property {(row: T) => Child} cell
+ * @property {(a: T, b: T) => number} [order] makes the column sortable
+ */
+
+/** @typedef {{by: string, choose: (by: string) => void}} Sorting `by` is a column's name, reversed by a leading `-` */
+
+/**
+ * Returns the rows in the chosen order; ties keep their order.
+ * @template T
+ * @param {T[]} rows
+ * @param {Column<T>[]} columns
+ * @param {string} by
+ */
+export function sorted(rows, columns, by) {
+  const order = columns.find(({ name }) => name === by.replace(/^-/, ""))?.order;
+  return order ? rows.toSorted(by.startsWith("-") ? (a, b) => order(b, a) : order) : rows;
+}
+
+/**
+ * The first column names the row.
+ * @template T
+ * @param {Column<T>[]} columns
+ * @param {T[]} rows
+ * @param {(row: T) => string} key
+ * @param {Sorting} [sorting]
+ */
+export function table(columns, rows, key, sorting) {
+  const titles = columns.map(({ title, name, order }) => {
+    if (!sorting || !order) return h("th", { scope: "col", class: name }, h("span", null, title));
+    const direction = sorting.by === name ? "ascending" : sorting.by === `-${name}` ? "descending" : undefined;
+    return h("th", { scope: "col", class: name, "aria-sort": direction },
+      button(title, () => sorting.choose(sorting.by === name ? `-${name}` : name)));
+  });
+  /** @param {T} row */
+  const cells = (row) => columns.map(({ title, name, cell }, index) => index === 0
+    ? h("th", { scope: "row", class: name }, cell(row))
+    : h("td", { class: name, "data-title": title }, cell(row)));
+  return h("table", null,
+    h("thead", null, h("tr", null, titles)),
+    h("tbody", null, rows.map((row) => h("tr", { key: key(row) }, cells(row)))));
+}
+
+const ROWS_ON_A_PAGE = 50;
+
+/**
+ * Returns one page of rows, and the buttons that turn it.
+ * @template T
+ * @param {T[]} rows
+ * @param {string} selection when it changes, the first page is shown
+ * @returns {[T[], Child]}
+ */
+export function usePages(rows, selection) {
+  const [chosen, choose] = useState({ selection, page: 0 });
+  const last = Math.max(0, Math.ceil(rows.length / ROWS_ON_A_PAGE) - 1);
+  const page = chosen.selection === selection ? Math.min(chosen.page, last) : 0;
+  const first = page * ROWS_ON_A_PAGE;
+  const shown = rows.slice(first, first + ROWS_ON_A_PAGE);
+  /** @param {string} label @param {number} to */
+  const turn = (label, to) => h("button",
+    { type: "button", disabled: to < 0 || to > last, onClick: () => choose({ selection, page: to }) }, label);
+  const range = `${number(first + 1)}–${number(first + shown.length)} of ${number(rows.length)}`;
+  const turns = [turn("Previous", page - 1), turn("Next", page + 1)];
+  return [shown, last > 0 && h("footer", { class: "pages" }, quiet(range), turns)];
+}

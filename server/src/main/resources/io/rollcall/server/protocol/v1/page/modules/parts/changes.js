@@ -1,0 +1,67 @@
+// Lists of events, and of instances that have gone.
+
+import { h } from "../lib/preact.js";
+import { link } from "../data/address.js";
+import { inNamespace, usePolled, withQuery } from "../data/requests.js";
+import { capital, duration, time } from "../data/words.js";
+import { card, foreign, quiet, state, table, usePages } from "./basics.js";
+
+/** @typedef {import("../views/shell.js").World} World */
+
+/** The label, the tone and the kind of each event. @type {Record<string, [string, Tone, string]>} */
+const EVENTS = {
+  REGISTERED: ["Came", "good", "came"],
+  SHOWN: ["Back", "good", "came"],
+  CANCELLED: ["Left", "plain", "went"],
+  EXPIRED: ["Expired", "bad", "went"],
+  ORPHANED: ["Lost", "bad", "went"],
+  DROPPED: ["Lost", "bad", "went"],
+  HIDDEN: ["Hidden", "bad", "went"],
+  REFUSED: ["Refused", "bad", "went"],
+  STATUS_SET: ["Override", "warn", "changed"],
+  STATUS_CLEARED: ["Put back", "good", "changed"],
+  CHECKED: ["Check", "info", "changed"],
+  CONFLICT: ["Conflict", "warn", "changed"],
+};
+
+/** @param {Change} change @returns {[string, Tone, string]} */
+const describe = ({ event }) => EVENTS[event] ?? ["Changed", "info", "changed"];
+
+/** Returns `came`, `went` or `changed`. @param {Change} change */
+export const kindOf = (change) => describe(change)[2];
+
+/**
+ * @param {Change[]} changes
+ * @param {number} now
+ * @param {("app" | "id")[]} names the columns that say which instance changed
+ */
+export function changeTable(changes, now, names) {
+  /** @type {import("./basics.js").Column<Change>[]} */
+  const columns = [
+    { title: "Time", name: "time", cell: ({ at }) => h("time", { dateTime: at },
+      time(at, now), " ", quiet(`${duration((now - Date.parse(at)) / 1000)} ago`)) },
+    { title: "Event", name: "event", cell: (change) => state(describe(change)[1], describe(change)[0]) },
+    { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) },
+    { title: "Instance", name: "id", cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
+    { title: "What happened", name: "says", cell: ({ says, by, times }) => [
+      foreign(capital(says)), by && quiet([", by ", foreign(by)]), times > 1 && quiet(` (${times} times)`)] },
+    { title: "Node", name: "node", cell: ({ node }) => foreign(node) },
+  ];
+  const shown = columns.filter(({ name }) => (name !== "app" && name !== "id") || names.includes(name));
+  return h("div", { class: "events" }, table(shown, changes, (change) =>
+    [change.app, change.id, change.at, change.event, change.node, change.says].join("/")));
+}
+
+/**
+ * The instances that have gone, of an application or with the words of the search. Shows nothing if there are none.
+ * @param {{world: World}} props
+ */
+export function Gone({ world }) {
+  const { app, filter } = world.address;
+  /** @type {import("../data/requests.js").Polled<Changes>} */
+  const { value } = usePolled(withQuery(inNamespace("page/gone"), { app, filter }));
+  const gone = (value?.changes ?? []).filter((change) => !world.registry.get(change));
+  const [shown, pages] = usePages(gone, app + filter);
+  return gone.length === 0 ? null
+    : card("gone", "Gone", "in the last day", changeTable(shown, world.now, app ? ["id"] : ["app", "id"]), pages);
+}

@@ -1,0 +1,93 @@
+// The question before each action.
+
+import { h } from "../lib/preact.js";
+import { useLayoutEffect, useRef, useState } from "../lib/hooks.js";
+import { createEntry, setStatus } from "../data/actions.js";
+import { asError } from "../data/requests.js";
+import { capital, number, plain, printable, sentence } from "../data/words.js";
+import { button, select, valueOf } from "./basics.js";
+
+/** @typedef {import("../data/actions.js").Action} Action */
+
+/** @typedef {(outcome: string) => void} Close The outcome is empty if the user cancelled. */
+
+const MOST_COMMANDS = 200;
+
+/** @param {{action: Action, close: Close, children?: Child}} props the children are fields of the action */
+export function Question({ action, close, children }) {
+  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const outcome = useRef("");
+  const [isRunning, setRunning] = useState(false);
+  const [failure, setFailure] = useState("");
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+  /** @param {Event} event */
+  const submit = async (event) => {
+    event.preventDefault();
+    if (isRunning) return;
+    setRunning(true);
+    setFailure("");
+    try {
+      outcome.current = await action.run();
+      dialog.current?.close();
+    } catch (failed) {
+      setFailure(sentence(asError(failed).message));
+      setRunning(false);
+    }
+  };
+  const more = action.commands.length - MOST_COMMANDS;
+  const commands = [...action.commands.slice(0, MOST_COMMANDS), ...(more > 0 ? [`# and ${number(more)} more`] : [])];
+  return h("dialog", {
+    ref: dialog, "aria-labelledby": "question",
+    onClose: () => close(outcome.current),
+    onCancel: (/** @type {Event} */ event) => isRunning && event.preventDefault(),
+  }, h("form", { onSubmit: submit },
+    h("h2", { id: "question" }, printable(action.title)),
+    h("p", { class: "effect" }, printable(action.effect)),
+    children,
+    h("figure", null,
+      h("figcaption", null, "The same in a terminal"),
+      h("pre", { tabIndex: 0 }, commands.map(printable).join("\n"))),
+    failure && h("p", { class: "failure", role: "alert" }, printable(failure)),
+    h("footer", null,
+      // Cancel has the focus, so that a second click or key press confirms nothing.
+      h("button", { type: "button", disabled: isRunning, autofocus: !children, onClick: () => dialog.current?.close() },
+        "Cancel"),
+      h("button", {
+        type: "submit", class: action.isDestructive ? "danger" : "primary", "aria-disabled": isRunning,
+        onClick: (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault(),
+      }, isRunning ? "Working…" : action.verb))));
+}
+
+/** @param {{instance: import("../data/registry.js").Instance, close: Close}} props */
+export function StatusQuestion({ instance, close }) {
+  const [status, choose] = useState(instance.override ?? "OUT_OF_SERVICE");
+  const options = ["OUT_OF_SERVICE", "DOWN", "STARTING", "UP"].map((each) => [each, capital(plain(each))]);
+  return h(Question, { action: setStatus(instance, status), close },
+    h("label", null, "Status", select("Status", status, options, choose)));
+}
+
+/** @param {{app: string, close: Close}} props */
+function EntryQuestion({ app, close }) {
+  const [entry, setEntry] = useState({ app, id: "", host: "", port: "", check: "", metadata: "" });
+  /** @param {keyof typeof entry} name */
+  const bound = (name) => ({
+    name, value: entry[name], autocomplete: "off", spellcheck: false,
+    onInput: (/** @type {Event} */ event) => {
+      const value = valueOf(event);
+      setEntry((last) => ({ ...last, [name]: value }));
+    },
+  });
+  const checks = [["", "None"], ["tcp", "TCP connection"], ["http", "HTTP request"]];
+  return h(Question, { action: createEntry(entry), close }, h("div", { class: "fields" },
+    h("label", null, "Application", h("input", { ...bound("app"), required: true, pattern: ".*\\S.*" })),
+    h("label", null, "Id", h("input", { ...bound("id"), placeholder: "host:port" })),
+    h("label", null, "Host", h("input", { ...bound("host"), required: true, pattern: ".*\\S.*" })),
+    h("label", null, "Port", h("input", { ...bound("port"), required: true, type: "number", min: 1, max: 65535 })),
+    h("label", null, "Health check",
+      select("Health check", entry.check, checks, (check) => setEntry((last) => ({ ...last, check })))),
+    h("label", null, "Metadata, one a line", h("textarea", { ...bound("metadata"), rows: 2, placeholder: "zone=a" }))));
+}
+
+/** @param {import("../views/shell.js").World} world */
+export const newEntryButton = (world) =>
+  button("New entry", () => world.open((close) => h(EntryQuestion, { app: world.address.app.toUpperCase(), close })));

@@ -1,0 +1,126 @@
+// The table of instances.
+
+import { h } from "../lib/preact.js";
+import { useMemo } from "../lib/hooks.js";
+import { drain, drainProgress, putBack } from "../data/actions.js";
+import { link, refine } from "../data/address.js";
+import { keyOf, naturally } from "../data/registry.js";
+import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
+import { mayChange } from "../data/rights.js";
+import { duration, plain, printable } from "../data/words.js";
+import { button, card, foreign, mark, NONE, quiet, sorted, status, table, usePages } from "./basics.js";
+
+/** @typedef {import("../data/registry.js").Instance} Instance */
+/** @typedef {import("../views/shell.js").World} World */
+
+/** Nodes and proxies limit the head of a request to about 8 KB. */
+const LONGEST_QUERY = 4000;
+
+/** Reads leases in as many requests as their ids need. @param {string} target @returns {Promise<LeaseFacts[]>} */
+async function readLeases(target) {
+  const [path, query] = target.split("?");
+  const [app, ...ids] = query.split("&");
+  const queries = [app];
+  for (const id of ids) {
+    if (queries[0].length > LONGEST_QUERY) queries.unshift(app);
+    queries[0] += `&${id}`;
+  }
+  return (await Promise.all(queries.map((each) => read(`${path}?${each}`)))).flatMap(({ leases }) => leases);
+}
+
+/** Returns by id what the home nodes know of instances of one application. @param {InstanceName[]} instances */
+export function useLeases(instances) {
+  const query = [["app", instances[0]?.app], ...instances.map(({ id }) => id).sort().map((id) => ["id", id])];
+  const path = instances.length === 0 ? null : withQuery(inNamespace("page/leases"), query);
+  const { value } = usePolled(path, 2000, readLeases);
+  // The last answer fills the cells while the rows change.
+  const last = useMemo(() => ({ leases: /** @type {LeaseFacts[]} */ ([]) }), [instances[0]?.app]);
+  last.leases = value ?? last.leases;
+  return new Map(last.leases.map((lease) => [lease.id, lease]));
+}
+
+/** @param {Instance} instance @param {LeaseFacts | undefined} lease */
+export function renewed(instance, lease) {
+  if (instance.mode === "persistent") return quiet("no lease");
+  if (lease === undefined) return NONE;
+  return lease.renewedSecondsAgo === null ? quiet("unknown") : `${duration(lease.renewedSecondsAgo)} ago`;
+}
+
+/** @param {Instance} instance @param {World} world */
+export function statusWithMarks(instance, world) {
+  const progress = instance.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
+  return h("span", { class: "marks" },
+    status(instance.status),
+    progress && mark("info", progress.mark, progress.text),
+    instance.override && !progress && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
+    world.held.has(keyOf(instance)) && mark("warn", "held", "It has stopped renewing, but stays listed."),
+    instance.mode === "persistent" && mark("plain", "persistent", "It stays until somebody removes it."));
+}
+
+/** Drains the instance, or puts it back. @param {Instance} instance @param {World} world */
+export function serviceButton(instance, world) {
+  const label = instance.override === null ? "Drain" : "Put back";
+  const action = () => (instance.override === null ? drain(instance, world.registry) : putBack(instance));
+  return button(label, () => world.ask(action()), { "aria-label": `${label} ${printable(instance.id)}` });
+}
+
+/** @param {Instance} instance */
+const metadata = (instance) => h("span", { class: "pairs" }, instance.metadata
+  .filter(([key]) => key !== "zone")
+  .slice(0, 4)
+  .map(([key, value]) => h("span", { key }, foreign(`${key}=${value}`.slice(0, 100)))));
+
+/** Those in trouble come first. @param {Instance} instance @param {World} world */
+const rank = (instance, world) =>
+  ["DOWN", "UNKNOWN"].includes(instance.status) ? 0
+    : world.held.has(keyOf(instance)) ? 1
+      : instance.override !== null ? 2
+        : instance.status === "UP" ? 4 : 3;
+
+/**
+ * @param {object} props
+ * @param {Instance[]} props.instances
+ * @param {World} props.world
+ * @param {boolean} props.isOneApplication shows leases, and keeps the order in the URL
+ */
+export function Instances({ instances, world, isOneApplication }) {
+  const { address } = world;
+  /** @typedef {import("./basics.js").Column<Instance>} Column */
+  /** @type {Column[]} */
+  const columns = [
+    { title: "Instance", name: "name", order: (a, b) => naturally(a.id, b.id),
+      cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
+    { title: "Status", name: "status", order: (a, b) => rank(a, world) - rank(b, world),
+      cell: (instance) => statusWithMarks(instance, world) },
+    { title: "Address", name: "address", order: (a, b) => naturally(a.addresses[0], b.addresses[0]),
+      cell: ({ addresses }) => foreign(addresses[0]) },
+    { title: "Zone", name: "zone", order: (a, b) => naturally(a.zone, b.zone),
+      cell: ({ zone }) => (zone ? foreign(zone) : NONE) },
+  ];
+  const by = (isOneApplication && address.sort) || "status";
+  const byName = useMemo(
+    () => instances.toSorted((a, b) => (a.app === b.app ? naturally(a.id, b.id) : naturally(a.app, b.app))),
+    [instances]);
+  const ordered = useMemo(() => sorted(byName, columns, by), [byName, by, world.held]);
+  const [shown, pages] = usePages(ordered, JSON.stringify(address));
+  const leases = useLeases(isOneApplication ? shown : []);
+  /** @param {string} title @param {"home" | "protocol" | "registeredBy"} name @returns {Column} */
+  const leaseColumn = (title, name) => ({ title, name, cell: ({ id }) => foreign(leases.get(id)?.[name] ?? NONE) });
+  if (isOneApplication) {
+    columns.push(
+      { title: "Renewed", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id)) },
+      leaseColumn("Home", "home"),
+      leaseColumn("Protocol", "protocol"),
+      leaseColumn("Registered by", "registeredBy"));
+  } else {
+    columns.splice(1, 0,
+      { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) });
+  }
+  columns.push({ title: "Metadata", name: "metadata", cell: metadata });
+  if (shown.some(({ app }) => mayChange(world.identity, app))) {
+    columns.push({ title: "Action", name: "action",
+      cell: (instance) => mayChange(world.identity, instance.app) && serviceButton(instance, world) });
+  }
+  const sorting = isOneApplication ? { by, choose: (/** @type {string} */ sort) => refine({ sort }) } : undefined;
+  return card("instances", "Instances", null, table(columns, shown, keyOf, sorting), pages);
+}

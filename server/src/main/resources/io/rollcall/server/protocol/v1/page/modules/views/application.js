@@ -1,0 +1,51 @@
+// One application: its instances, those that have gone, and its last changes.
+
+import { Fragment, h } from "../lib/preact.js";
+import { useMemo } from "../lib/hooks.js";
+import { release } from "../data/actions.js";
+import { link } from "../data/address.js";
+import { judge } from "../data/health.js";
+import { keyOf } from "../data/registry.js";
+import { inNamespace, usePolled, withQuery } from "../data/requests.js";
+import { mayChange } from "../data/rights.js";
+import { number } from "../data/words.js";
+import { button, card, empty, foreign, heading, pending, state } from "../parts/basics.js";
+import { changeTable, Gone } from "../parts/changes.js";
+import { newEntryButton } from "../parts/dialogs.js";
+import { applyFilters, filters, nothingMatches } from "../parts/filters.js";
+import { Instances } from "../parts/instances.js";
+
+const MOST_CHANGES = 8;
+
+/** @param {{world: import("./shell.js").World}} props */
+export function Application({ world }) {
+  const { address, registry, version } = world;
+  const app = address.app.toUpperCase();
+  const instances = useMemo(() => registry.instancesOf(app), [version]);
+  const filtered = useMemo(() => applyFilters(instances, address), [instances, address]);
+  const lost = world.lost.filter((change) => change.app === app);
+  const health = useMemo(() => judge(app, instances, world.held, lost), [instances, world.held, world.lost]);
+  const held = world.held.size === 0 ? [] : instances.filter((instance) => world.held.has(keyOf(instance)));
+  /** @type {import("../data/requests.js").Polled<Changes>} */
+  const { value, failure } = usePolled(withQuery(inNamespace("page/changes"), { app }));
+  const summary = [`${number(health.statuses.UP)} of ${number(instances.length)} up`, ...health.notes].join(" · ");
+  const nothing = instances.length > 0 ? nothingMatches() : empty("This application has no instance.");
+  return h(Fragment, null,
+    h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({}) }, "Applications")),
+    h("div", { class: "title" },
+      heading(foreign(app)),
+      state(health.tone, health.word),
+      h("span", { id: "summary", class: "quiet" }, summary),
+      mayChange(world.identity, app) && h("span", { class: "buttons" },
+        held.length > 0 && button("Release held", () => world.ask(release(app, held))),
+        newEntryButton(world))),
+    filters(address, filtered),
+    filtered.found.length === 0
+      ? h("section", { class: "card" }, nothing)
+      : h(Instances, { instances: filtered.found, world, isOneApplication: true }),
+    h(Gone, { world }),
+    card("changes", "Recent changes", h("a", { href: link({ view: "changes", app }) }, "Show all"),
+      value === null ? pending(failure)
+        : value.changes.length === 0 ? empty("No node remembers a change.")
+          : changeTable(value.changes.slice(0, MOST_CHANGES), world.now, ["id"])));
+}

@@ -1,0 +1,139 @@
+// The cluster: what is wrong, nodes and links, the Raft group, Eureka servers and the heap.
+
+import { Fragment, h } from "../lib/preact.js";
+import { heldAt, release } from "../data/actions.js";
+import { link } from "../data/address.js";
+import { hasGroup, isNearlyFull, raftProblems, REFUSING_SHARES } from "../data/health.js";
+import { keyOf, naturally } from "../data/registry.js";
+import { mayChange } from "../data/rights.js";
+import { capital, count, duration, mib, number, plain, printable } from "../data/words.js";
+import { button, card, empty, foreign, heading, mark, NONE, pending, quiet, state, table } from "../parts/basics.js";
+import { picture } from "./picture.js";
+
+/** @typedef {import("./picture.js").Member} Member */
+/** @typedef {import("./shell.js").World} World */
+
+/** @param {string} name of the state of a link @returns {Tone} */
+const toneOfLink = (name) => (name === "UP" ? "good" : ["NEW", "SELF", "NO_ADDRESS"].includes(name) ? "plain" : "bad");
+
+/** @param {number | null | undefined} millis */
+const ago = (millis) => (typeof millis === "number" ? `${duration(millis / 1000)} ago` : "never");
+
+/** Returns each node, and each address at which none has answered. @param {Cluster} cluster @returns {Member[]} */
+function membersOf(cluster) {
+  const peers = cluster.peers.filter((peer) => peer.link !== "SELF" && peer.link !== "DUPLICATE");
+  const known = cluster.nodes.map((node) => {
+    const peer = peers.find((each) => each.node === node.name);
+    const own = cluster.ready ? "UP" : "NOT_READY";
+    return { name: node.name, isSelf: node.self, node, peer, link: node.self ? own : (peer?.link ?? "NO_ADDRESS") };
+  });
+  const others = peers
+    .filter((peer) => !known.some((member) => member.peer === peer))
+    .map((peer) => ({ name: peer.node ?? peer.address, isSelf: false, peer, link: peer.link }));
+  return [...known, ...others].map((member) => ({ ...member, tone: toneOfLink(member.link) }));
+}
+
+/** @param {Cluster} cluster @param {NodeGlance[]} glances */
+function nodes(cluster, glances) {
+  const members = membersOf(cluster);
+  /** @type {import("../parts/basics.js").Column<Member>[]} */
+  const columns = [
+    { title: "Node", name: "name", cell: ({ name, isSelf, peer }) => [
+      foreign(name), " ", isSelf ? mark("plain", "this node", "") : peer?.node && quiet(foreign(peer.address))] },
+    { title: "State", name: "link", cell: (member) => state(member.tone, capital(plain(member.link))) },
+    { title: "Last heard", name: "heard", cell: ({ isSelf, node }) => (isSelf ? NONE : ago(node?.vouchedMillisAgo)) },
+    { title: "Instances", name: "homes number",
+      cell: ({ node }) => (node ? [number(node.homes), node.hidden > 0 && ` (${number(node.hidden)} hidden)`] : NONE) },
+    { title: "Behind", name: "number", cell: ({ isSelf, node }) => (node && !isSelf ? number(node.behind) : NONE) },
+    { title: "Queued", name: "number", cell: ({ peer }) => (peer ? number(peer.queued) : NONE) },
+    { title: "Checksum", name: "digest", cell: ({ peer }) => peer?.digest.result ?? NONE },
+  ];
+  return card("nodes", "Nodes", cluster.alone ? "This node runs alone." : printable(cluster.mesh.summary),
+    h("div", { class: "beside" }, picture(members, glances), table(columns, members, ({ name }) => name)));
+}
+
+/** @param {Raft | null} raft */
+function group(raft) {
+  if (!hasGroup(raft)) return card("raft", "Raft group", null, empty("This node has no persistent entries."));
+  const members = raft.members ?? [];
+  const worst = raftProblems(raft).sort((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"))[0];
+  const health = worst ? state(worst.tone, worst.tone === "bad" ? "Failing" : "At risk")
+    : members.length === 1 ? state("plain", "No spare member") : state("good", "Healthy");
+  /** @type {import("../parts/basics.js").Column<RaftMember>[]} */
+  const columns = [
+    { title: "Member", name: "name", cell: ({ name, address }) => [foreign(name), " ", address && quiet(address)] },
+    { title: "Role", name: "role", cell: ({ role }) => (role ? capital(plain(role)) : NONE) },
+    { title: "State", name: "link",
+      cell: ({ reachable }) => (reachable ? state("good", "Reachable") : state("bad", "Unreachable")) },
+    { title: "Lag", name: "lag number", cell: ({ lag }) => (lag === null ? NONE : count(lag, "entry", "entries")) },
+  ];
+  const summary = `${count(raft.entries ?? 0, "persistent entry", "persistent entries")} · term ${raft.term}`;
+  return card("raft", "Raft group", [health, summary], table(columns, members, ({ name }) => name));
+}
+
+/** @param {Cluster["heap"]} use */
+function heap({ liveBytes, maxBytes, budgetBytes, shares }) {
+  /** @type {import("../parts/basics.js").Column<[string, HeapShare]>[]} */
+  const columns = [
+    { title: "Use", name: "use", cell: ([name]) => capital(plain(name)) },
+    { title: "Share", name: "fill", cell: ([name, share]) => h("span", { class: "bar" }, h("span", {
+      class: REFUSING_SHARES.includes(name) && isNearlyFull(share) ? "warn" : "info",
+      style: { width: `${Math.min(100, (100 * share.usedBytes) / Math.max(1, share.capacityBytes))}%` },
+    })) },
+    { title: "Used", name: "number",
+      cell: ([, share]) => [mib(share.usedBytes), quiet(` of ${mib(share.capacityBytes)}`)] },
+  ];
+  return card("heap", "Heap budget", `${mib(budgetBytes)} of a ${mib(maxBytes)} heap · ${mib(liveBytes)} live`,
+    table(columns, Object.entries(shares), ([name]) => name));
+}
+
+/** @param {Cluster["eureka"]} eureka */
+function eurekaServers({ peers, onlyThroughEureka }) {
+  /** @type {import("../parts/basics.js").Column<EurekaPeer>[]} */
+  const columns = [
+    { title: "Server", name: "name", cell: ({ address }) => foreign(address) },
+    { title: "State", name: "link", cell: (peer) => state(toneOfLink(peer.link), capital(plain(peer.link))) },
+    { title: "Last answer", name: "heard", cell: (peer) => ago(peer.acknowledgedMillisAgo) },
+    { title: "Queued", name: "number", cell: ({ queued }) => number(queued) },
+  ];
+  return peers.length > 0 && card("eureka", "Eureka servers", `${number(onlyThroughEureka)} renewing only there`,
+    table(columns, peers, ({ address }) => address));
+}
+
+/** @param {World} world */
+function heldInstances(world) {
+  /** @type {Map<string, Map<string, InstanceName>>} */
+  const byApp = new Map();
+  for (const held of heldAt(world.nodes)) {
+    byApp.set(held.app, (byApp.get(held.app) ?? new Map()).set(keyOf(held), held));
+  }
+  /** @param {string} app */
+  const heldOf = (app) => [...(byApp.get(app)?.values() ?? [])];
+  /** @type {import("../parts/basics.js").Column<string>[]} */
+  const columns = [
+    { title: "Application", name: "name", cell: (app) => h("a", { href: link({ app }) }, foreign(app)) },
+    { title: "Held", name: "held", cell: (app) => count(heldOf(app).length, "instance") },
+    { title: "Action", name: "action", cell: (app) => mayChange(world.identity, app) &&
+      button("Release", () => world.ask(release(app, heldOf(app))), { "aria-label": `Release ${printable(app)}` }) },
+  ];
+  return byApp.size > 0 && card("held", "Held instances", "listed without renewals",
+    table(columns, [...byApp.keys()].sort(naturally), (app) => app));
+}
+
+/** @param {{world: World}} props */
+export function ClusterView({ world }) {
+  const { problems, cluster: { value: cluster, failure } } = world;
+  const health = problems.length === 0 ? state("good", "Healthy")
+    : state(problems[0].tone, count(problems.length, "problem"));
+  return h(Fragment, null,
+    h("div", { class: "title" },
+      heading("Cluster"), cluster && [health, quiet(["as node ", foreign(cluster.node), " sees it"])]),
+    problems.length > 0 && h("ul", { id: "problems", "aria-label": "Problems" }, problems.map(({ tone, what, next }) =>
+      h("li", { class: `notice ${tone}` }, h("b", null, printable(what)), next && h("span", null, printable(next))))),
+    cluster === null ? pending(failure) : [
+      nodes(cluster, world.nodes),
+      h("div", { key: "parts", class: "columns" },
+        h("div", null, group(world.raft), heldInstances(world), eurekaServers(cluster.eureka)),
+        h("div", null, heap(cluster.heap))),
+    ]);
+}

@@ -1,0 +1,119 @@
+// One instance, listed or gone: why callers see it as they do, and what each node knows.
+
+import { Fragment, h } from "../lib/preact.js";
+import { drainHost, drainProgress, remove } from "../data/actions.js";
+import { link } from "../data/address.js";
+import { toneOf } from "../data/health.js";
+import { keyOf } from "../data/registry.js";
+import { inNamespace, usePolled, withQuery } from "../data/requests.js";
+import { mayChange } from "../data/rights.js";
+import { capital, duration, printable, sentence, time } from "../data/words.js";
+import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
+import { changeTable } from "../parts/changes.js";
+import { StatusQuestion } from "../parts/dialogs.js";
+import { renewed, serviceButton, statusWithMarks, useLeases } from "../parts/instances.js";
+
+/** @typedef {import("../data/registry.js").Instance} Instance */
+/** @typedef {import("./shell.js").World} World */
+
+/** Leaves out facts without a value. @param {[Child, Child][]} pairs */
+const facts = (pairs) => h("dl", null, pairs
+  .filter(([, value]) => value)
+  .map(([name, value]) => h("div", null, h("dt", null, name), h("dd", null, value))));
+
+/** @param {string | null | undefined} text */
+const known = (text) => text && foreign(text);
+
+/** A client may register any URL, so only those of the web become links. @param {string} url */
+const webLink = (url) =>
+  /^https?:\/\//i.test(url) ? h("a", { href: url, rel: "noopener noreferrer" }, foreign(url)) : known(url);
+
+/** @param {Instance} instance @param {World} world */
+function actions(instance, world) {
+  const { registry, identity } = world;
+  const neighbours = () => registry.all().filter((other) =>
+    other.host.toLowerCase() === instance.host.toLowerCase() && mayChange(identity, other.app));
+  return h("span", { class: "buttons" },
+    serviceButton(instance, world),
+    button("Set status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
+    button("Drain host", () => world.ask(drainHost(instance.host, neighbours(), registry))),
+    button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
+}
+
+/** @param {Instance} instance @param {LeaseFacts | undefined} lease @param {number} now */
+function details(instance, lease, now) {
+  const left = lease?.secondsLeft;
+  return card("details", "Details", null, facts([
+    ["Address", foreign(instance.addresses.join(", "))],
+    ["IP address", instance.ip !== instance.host && foreign(instance.ip)],
+    ["Virtual address", known(instance.vip)],
+    ["Mode", capital(instance.mode)],
+    ["Renewed", instance.mode === "ephemeral" &&
+      [renewed(instance, lease), !!left && quiet(`, ${duration(left)} left`)]],
+    ["Home node", known(lease?.home)],
+    ["Protocol", known(lease?.protocol)],
+    ["Registered", instance.registeredAt > 0 && time(instance.registeredAt, now)],
+    ["Registered by", known(lease?.registeredBy)],
+    ["Home page", webLink(instance.homePage)],
+    ["Status page", webLink(instance.statusPage)],
+  ]));
+}
+
+/** @param {Check} check */
+const healthCheck = (check) => card("check", "Health check", null, facts([
+  ["Last result", foreign(sentence(check.says))],
+  ["Check", known(check.what)],
+  ["Target", known(check.target)],
+  ["Checked by", check.node && check.what && ["node ", foreign(check.node)]],
+]));
+
+/** @param {Story} story */
+const atEachNode = ({ nodes, notAsked }) => card("nodes", "At each node", null, facts([
+  ...nodes.map(({ node, known: isListed, story }) => /** @type {[Child, Child]} */ (
+    [state(isListed ? "good" : "bad", printable(node)), foreign(story.join(" "))])),
+  ...notAsked.map((node) => /** @type {[Child, Child]} */ (
+    [state("plain", printable(node)), quiet("It did not answer, or its release is too old.")])),
+]));
+
+/** @param {Story} story @param {Instance | undefined} instance @param {World} world */
+function verdict({ cause, next, check }, instance, world) {
+  const progress = instance?.override === "OUT_OF_SERVICE" ? drainProgress(instance) : null;
+  const isHeld = instance && world.held.has(keyOf(instance));
+  const tone = !instance ? "bad" : isHeld || instance.override ? "warn" : toneOf(instance.status);
+  // The advice ends with a command if there is one.
+  const [advice, command] = next.split(/: (rollcall .*)/s, 2);
+  const isCheckFailing = check?.standing === "CHECKED" && instance?.status === "DOWN" && !instance.override;
+  return h("section", { id: "verdict", class: `notice ${tone}`, "aria-label": "Cause" },
+    h("b", null, "It ", foreign(cause), "."),
+    progress && h("span", null, progress.text),
+    isCheckFailing ? h("span", null, "Its health check fails: ", foreign(check.says), ".")
+      : next && h("span", null, foreign(advice), command && [": ", h("code", null, printable(command))]));
+}
+
+/** @param {{world: World}} props */
+export function InstanceView({ world }) {
+  const name = { app: world.address.app.toUpperCase(), id: world.address.id };
+  const instance = world.registry.get(name);
+  const lease = useLeases(instance ? [instance] : []).get(name.id);
+  /** @type {import("../data/requests.js").Polled<Story>} */
+  const { value: story, failure } = usePolled(withQuery(inNamespace("page/story"), name), 1000);
+  const metadata = instance?.metadata
+    .map(([key, value]) => /** @type {[Child, Child]} */ ([foreign(key), foreign(value)]));
+  return h(Fragment, null,
+    h("nav", { class: "path", "aria-label": "Path" },
+      h("a", { href: link({}) }, "Applications"), h("a", { href: link({ app: name.app }) }, foreign(name.app))),
+    h("div", { class: "title" },
+      heading(foreign(name.id)),
+      instance ? statusWithMarks(instance, world) : state("plain", "Not listed"),
+      instance && mayChange(world.identity, name.app) && actions(instance, world)),
+    story ? verdict(story, instance, world) : h("section", { class: "card" }, pending(failure)),
+    h("div", { class: "columns" },
+      instance && h("div", null, details(instance, lease, world.now)),
+      h("div", null,
+        story?.check && healthCheck(story.check),
+        story && atEachNode(story),
+        metadata && metadata.length > 0 && card("metadata", "Metadata", null, facts(metadata)))),
+    story && card("history", "History", "from all nodes", story.events.length === 0
+      ? empty("No node remembers an event.")
+      : changeTable(story.events, world.now, [])));
+}

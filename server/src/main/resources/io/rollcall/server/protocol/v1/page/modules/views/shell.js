@@ -1,0 +1,199 @@
+// The frame of all views: navigation, notices, and the documents that every view needs.
+
+import { Fragment, h } from "../lib/preact.js";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/hooks.js";
+import { heldAt } from "../data/actions.js";
+import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
+import { problemsOf } from "../data/health.js";
+import { keyOf, Registry } from "../data/registry.js";
+import { inNamespace, LOGIN_NEEDED, logOut, usePolled } from "../data/requests.js";
+import { rightsOf } from "../data/rights.js";
+import { useWatch } from "../data/watch.js";
+import { printable } from "../data/words.js";
+import { button, foreign, pending, select, state } from "../parts/basics.js";
+import { Question } from "../parts/dialogs.js";
+import { Application } from "./application.js";
+import { Applications } from "./applications.js";
+import { RecentChanges } from "./changes.js";
+import { ClusterView } from "./cluster.js";
+import { InstanceView } from "./instance.js";
+import { Login } from "./login.js";
+import { connectionOf, Notices } from "./notices.js";
+import { Plots } from "./plots.js";
+
+/** @typedef {import("../data/address.js").Address} Address */
+/** @typedef {(close: import("../parts/dialogs.js").Close) => Child} Dialog */
+/** @template T @typedef {import("../data/requests.js").Polled<T>} Polled */
+
+/**
+ * @typedef {object} World What the page knows. Every view receives it.
+ * @property {Address} address
+ * @property {Registry} registry
+ * @property {number} version rises with each change of the registry
+ * @property {number} now by the node's clock, in milliseconds since the epoch
+ * @property {Identity | null} identity
+ * @property {Change[]} lost instances that went in the last hour without a cancellation
+ * @property {Set<string>} held the keys of instances that any node holds
+ * @property {NodeGlance[]} nodes those that answered
+ * @property {Polled<Cluster>} cluster
+ * @property {Raft | null} raft
+ * @property {import("../data/health.js").Problem[]} problems
+ * @property {(dialog: Dialog) => void} open
+ * @property {(action: import("../data/actions.js").Action) => void} ask
+ */
+
+const TABS = [["", "Applications"], ["changes", "Changes"], ["cluster", "Cluster"], ["plots", "Last hour"]];
+const NODE_VIEWS = new Map([["changes", RecentChanges], ["cluster", ClusterView], ["plots", Plots]]);
+const OUTCOME_MILLIS = 10_000;
+const EMPTY = new Registry();
+
+/** Shows the login form while the node asks for a login, and else the registry. */
+export function Page() {
+  const address = useAddress();
+  const [login, setLogin] = useState(/** @type {{hasEnded: boolean} | null} */ (null));
+  useLayoutEffect(() => {
+    const ask = () => {
+      const hasEnded = logOut();
+      setLogin((shown) => shown ?? { hasEnded });
+    };
+    addEventListener(LOGIN_NEEDED, ask);
+    return () => removeEventListener(LOGIN_NEEDED, ask);
+  }, []);
+  const leave = () => {
+    logOut();
+    setLogin({ hasEnded: false });
+  };
+  return login ? h(Login, { ...login, done: () => setLogin(null) }) : h(Shell, { key: namespace(), address, leave });
+}
+
+/** Returns the node's time, and renders again each second. @param {string | undefined} nodeTime */
+function useNow(nodeTime) {
+  const [, tick] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || tick(Date.now()), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  return Date.now() + useMemo(() => (nodeTime ? Date.parse(nodeTime) - Date.now() : 0), [nodeTime]);
+}
+
+/** Moves the focus to the title of a new view, and to the search field on the key "/". @param {string} view */
+function useKeyboard(view) {
+  const shown = useRef(view);
+  useLayoutEffect(() => {
+    if (shown.current === view) return;
+    shown.current = view;
+    scrollTo(0, 0);
+    document.querySelector("h1")?.focus({ preventScroll: true });
+  }, [view]);
+  useEffect(() => {
+    /** @param {KeyboardEvent} event */
+    const search = (event) => {
+      const field = document.getElementById("search");
+      if (event.key !== "/" || !field || document.activeElement?.closest("input, textarea, dialog")) return;
+      event.preventDefault();
+      field.focus();
+    };
+    addEventListener("keydown", search);
+    return () => removeEventListener("keydown", search);
+  }, []);
+}
+
+/** Returns the open dialog, what the last one did, and the function that opens one. @param {string} view */
+function useDialog(view) {
+  const [open, setOpen] = useState(/** @type {{dialog: Dialog, view: string} | null} */ (null));
+  const [outcome, setOutcome] = useState("");
+  useEffect(() => {
+    const timer = setTimeout(() => setOutcome(""), OUTCOME_MILLIS);
+    return () => clearTimeout(timer);
+  }, [outcome]);
+  useEffect(() => setOpen((last) => (last?.view === view ? last : null)), [view]);
+  /** @param {string} result */
+  const close = (result) => {
+    setOpen(null);
+    setOutcome(result);
+  };
+  return { dialog: open?.dialog(close), outcome, open: (/** @type {Dialog} */ dialog) => setOpen({ dialog, view }) };
+}
+
+/** @param {{address: Address, leave: () => void}} props */
+function Shell({ address, leave }) {
+  const watched = useWatch(inNamespace("api/v1/watch"));
+  /** @type {Polled<PageState>} */
+  const page = usePolled(inNamespace("page.json"));
+  /** @type {Polled<Glances>} */
+  const glances = usePolled(inNamespace("page/nodes"));
+  /** @type {Polled<Cluster>} */
+  const cluster = usePolled(inNamespace("api/v1/cluster"));
+  /** @type {Polled<Raft>} */
+  const raft = usePolled(inNamespace("api/v1/raft"));
+  /** @type {Polled<Identity>} */
+  const identity = usePolled(inNamespace("api/v1/identity"), 10_000);
+  const now = useNow(page.value?.now);
+  const nodes = glances.value?.nodes ?? [];
+  const held = useMemo(() => new Set(heldAt(nodes).map(keyOf)), [glances.value]);
+  const registry = watched.registry ?? EMPTY;
+  const lost = useMemo(
+    () => (page.value?.lost ?? []).filter((change) => !registry.get(change)), [page.value, watched.version]);
+
+  const tab = NODE_VIEWS.has(address.view) ? address.view : "";
+  const view = [tab, address.app, address.id].join("/");
+  const { dialog, outcome, open } = useDialog(view);
+  useKeyboard(view);
+  const problems = problemsOf(cluster.value, raft.value, nodes, now);
+  /** @type {World} */
+  const world = {
+    address, registry, version: watched.version, now, identity: identity.value, lost, held, nodes, cluster,
+    raft: raft.value, problems, open, ask: (action) => open((close) => h(Question, { action, close })),
+  };
+  const title = [address.id || address.app || TABS.find(([name]) => name === tab)?.[1], page.value?.node, "Rollcall"];
+  useEffect(() => {
+    document.title = printable(title.filter(Boolean).join(" · "));
+  }, title);
+
+  const failure = page.failure ?? watched.failure;
+  const connection = connectionOf(failure, watched.registry !== null && page.value !== null && identity.value !== null);
+  const View = NODE_VIEWS.get(tab) ?? (address.app ? (address.id ? InstanceView : Application) : Applications);
+  return h(Fragment, null,
+    h("header", { class: "top" },
+      h("a", { class: "brand", href: link({}) }, h("img", { src: "icon.svg", alt: "" }), "Rollcall"),
+      page.value && h("span", { id: "node", title: "The node that serves this page" }, foreign(page.value.node)),
+      h("nav", { "aria-label": "Views" }, TABS.map(([name, label]) =>
+        h("a", { href: link({ view: name }), "aria-current": name === tab ? "page" : undefined }, label,
+          name === "cluster" && problems.length > 0 &&
+            h("span", { class: `badge ${problems[0].tone}`, title: "Problems" }, problems.length)))),
+      h(NamespaceChoice, { tab, identity: identity.value }),
+      h("span", { id: "connection", role: "status" }, state(connection.tone, connection.word)),
+      identity.value?.name && h("span", { id: "identity", title: rightsOf(identity.value) },
+        foreign(identity.value.name), button("Log out", leave))),
+    h("main", null,
+      h(Notices, { world, failure, isDemo: page.value?.demo ?? false }),
+      h("div", { class: failure ? "view stale" : "view" },
+        tab === "" && watched.registry === null ? pending(failure) : h(View, { key: view, world }))),
+    h("footer", { class: "bottom" },
+      page.value && h("span", null, `Rollcall ${page.value.version}`),
+      identity.value?.name &&
+        h("span", { id: "rights" }, foreign(`${identity.value.name} ${rightsOf(identity.value)}`)),
+      h("a", { href: `${ROOT}openapi.json` }, "API description")),
+    dialog,
+    h("p", { id: "outcome", role: "status" }, printable(outcome)));
+}
+
+/**
+ * Shows nothing while there is only the default namespace. Moves an identity without rights there to its own.
+ * @param {{tab: string, identity: Identity | null}} props
+ */
+function NamespaceChoice({ tab, identity }) {
+  /** @type {Polled<Namespaces>} */
+  const { value } = usePolled("api/v1/namespaces", 10_000);
+  const granted = (identity?.namespaces ?? []).filter((pattern) => !pattern.includes("*"));
+  const readable = [...(value?.namespaces ?? []).map(({ name }) => name), ...granted];
+  const own = value !== null && namespace() === PUBLIC && !readable.includes(PUBLIC) ? readable[0] : undefined;
+  useEffect(() => {
+    if (own !== undefined) location.replace(link({ ns: own, view: tab }));
+  }, [own]);
+  const names = new Set([namespace(), ...readable]);
+  if (names.size === 1 && names.has(PUBLIC)) return null;
+  const choose = (/** @type {string} */ ns) => location.assign(link({ ns, view: tab }));
+  return h("label", { class: "namespace" }, "Namespace",
+    select("Namespace", namespace(), [...names].sort().map((name) => [name, name]), choose));
+}

@@ -1,0 +1,203 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.interactions.Actions;
+
+/** Tests the actions of the page, and who is offered them. */
+class ActionsBrowserTest extends HeadlessBrowserTest {
+    private static final InstanceKey ORDER = new InstanceKey("ORDERS", "o-1");
+
+    @BeforeEach
+    void fill() {
+        node.register(onHost("ORDERS", "o-1", "host-1"));
+    }
+
+    private static Instance onHost(String app, String id, String host) {
+        return Instance.of(app, id, host, "10.0.0.1", new Port(80, true));
+    }
+
+    private InstanceStatus status() {
+        return node.held(ORDER).status();
+    }
+
+    private void seeCommand(String command) {
+        see("dialog pre", "rollcall " + command + " --at " + node.url());
+    }
+
+    @Test
+    void a_drain_asks_first_and_keeps_its_instance_while_the_rows_move() {
+        look("#app=ORDERS");
+        new Actions(browser).doubleClick(element("[aria-label='Drain o-1']")).perform();
+        seeCommand("drain ORDERS o-1");
+        read("dialog", "This leaves no instance up in ORDERS.");
+        browser.switchTo().activeElement().sendKeys(Keys.ESCAPE);
+        see("dialog");
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
+
+        press("Drain");
+        InstanceKey above = node.register("ORDERS", "a-1");
+        see("#instances tbody th", "a-1", "o-1");
+        confirm();
+
+        see("#outcome", "o-1: All clients know that it is out of service. You can stop it.");
+        see("#instances .mark", "drained");
+        assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.held(above).status()).isEqualTo(InstanceStatus.UP);
+
+        press("Put back");
+        seeCommand("override ORDERS o-1 none");
+        confirm();
+        see("#instances td.action", "Drain", "Drain");
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void a_drain_waits_for_clients_that_poll_and_works_with_any_name() {
+        InstanceKey odd = node.register("BACK\\SLASH %41?", "a:b#1 <b>&amp;+ü");
+        node.get("/eureka/apps", "User-Agent", "Java-EurekaClient").expect(200);
+        look("#filter=slash");
+
+        press("Drain");
+        confirm();
+
+        read("#outcome", "Do not stop it yet.");
+        read("#instances .mark", "wait ");
+        assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+    }
+
+    @Test
+    void a_status_is_set_and_putting_back_restores_the_status_that_the_instance_reports() {
+        InstanceKey down = node.register(LocalNode.instance("ORDERS", "o-2").withStatus(InstanceStatus.DOWN));
+        look("#app=ORDERS&id=o-2");
+
+        press("Set status");
+        choose("Status", "STARTING");
+        seeCommand("override ORDERS o-2 STARTING");
+        confirm();
+        see("#outcome", "o-2 is set to starting.");
+        assertThat(node.held(down).overriddenStatus()).isEqualTo(InstanceStatus.STARTING);
+
+        press("Put back");
+        confirm();
+        see("#outcome", "o-2 has no override any more.");
+        assertThat(node.held(down).status()).isEqualTo(InstanceStatus.DOWN);
+    }
+
+    @Test
+    void all_instances_of_a_host_are_drained() {
+        InstanceKey neighbour = node.register(onHost("STOCK", "s-1", "host-1"));
+        InstanceKey elsewhere = node.register(onHost("STOCK", "s-2", "host-10"));
+        look("#app=ORDERS&id=o-1");
+
+        press("Drain host");
+        read("dialog", "Drain 2 instances on host-1?", "rollcall drain ORDERS o-1", "rollcall drain STOCK s-1");
+        confirm();
+
+        read("#outcome", "host-1: its instances are out of service.");
+        assertThat(List.of(ORDER, neighbour, elsewhere))
+                .extracting(key -> node.held(key).status())
+                .containsExactly(InstanceStatus.OUT_OF_SERVICE, InstanceStatus.OUT_OF_SERVICE, InstanceStatus.UP);
+    }
+
+    @Test
+    void a_persistent_entry_is_created_once_and_removed() {
+        look("");
+        fillEntry("zone");
+        confirm();
+        read("dialog .failure", "Write metadata as key=value");
+        type("dialog textarea", "zone=a=b");
+        seeCommand("register DB --persistent --id db.example:5432 --host db.example --port 5432 --metadata zone=a=b");
+        confirm();
+        see("#outcome", "db.example:5432 is registered in DB.");
+        InstanceKey entry = new InstanceKey("DB", "db.example:5432");
+        assertThat(node.held(entry).lease().isPermanent()).isTrue();
+        assertThat(node.held(entry).encoded().instance().metadata()).containsEntry("zone", "a=b");
+
+        fillEntry("zone=c");
+        confirm();
+        see("dialog .failure", "DB already has an entry with the id db.example:5432.");
+        press("Cancel");
+
+        press("DB");
+        press("db.example:5432");
+        press("Remove");
+        seeCommand("cancel DB db.example:5432");
+        confirm();
+        read("#verdict", "was removed from the persistent entries, by 127.0.0.1");
+        assertThat(node.registry.get(entry)).isNull();
+    }
+
+    private static void fillEntry(String metadata) {
+        press("New entry");
+        type("dialog [name=app]", "db");
+        type("dialog [name=host]", "db.example");
+        type("dialog [name=port]", "5432");
+        type("dialog textarea", metadata);
+    }
+
+    @Test
+    void the_held_instances_of_one_application_are_released_unless_they_renew_meanwhile() {
+        InstanceKey back = node.register("ORDERS", "o-2");
+        node.holdTen();
+        look("#view=cluster");
+        see("#held tbody th", "HELD", "ORDERS");
+
+        click("[aria-label='Release ORDERS']");
+        read("dialog", "Release 2 held instances of ORDERS?", "rollcall cancel ORDERS o-1");
+        node.renew(back);
+        node.pass(Duration.ofSeconds(1));
+        confirm();
+
+        see("#outcome", "ORDERS: released 1 instance.");
+        node.pass(Duration.ofSeconds(1));
+        see("#held tbody th", "HELD");
+        assertThat(node.registry.get(ORDER)).isNull();
+        assertThat(node.registry.size()).isEqualTo(11);
+    }
+
+    /** The browser takes a name under localhost for this machine, and the node does not trust it. */
+    @Test
+    void a_refusal_is_explained_in_the_question_and_changes_nothing() {
+        open(node.url().replace("127.0.0.1", "registry.localhost") + "/#app=ORDERS");
+
+        press("Drain");
+        confirm();
+
+        read("dialog .failure", "Pages from http://registry.localhost:", "browser.origins");
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read, ''", "eureka, ''", "register=ORD*S, o-1", "operate, o-1 s-1", "admin, o-1 s-1"})
+    void a_user_is_offered_only_what_the_role_permits(String role, String changeable, @TempDir Path folder) {
+        try (LocalNode secured =
+                LocalNode.of(new AccessList(folder).add("user", role).settings(), true)) {
+            secured.register("ORDERS", "o-1");
+            secured.register("STOCK", "s-1");
+            load(secured.url() + "/#filter=-1");
+            logIn("user", AccessList.secret("user"));
+            see("#connection", "Live");
+            see("#instances tbody th", "o-1", "s-1");
+
+            assertThat(String.join(" ", texts("#instances tbody tr:has(button) th")))
+                    .isEqualTo(changeable);
+            assertThat(texts(".buttons button")).hasSize(changeable.isEmpty() ? 0 : 1);
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Links;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.InstanceBody;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
+
+/** Tests the lists of applications and instances, with their filters. */
+class ApplicationsBrowserTest extends HeadlessBrowserTest {
+    private static final String APPLICATIONS = "#applications tbody th";
+    private static final String INSTANCES = "#instances tbody th";
+
+    @BeforeEach
+    void fill() {
+        node.register(Instance.of("SHOP", "s-1", "s-1.example", "2001:db8::2", new Port(8_081, true))
+                .withMetadata(Map.of("zone", "a", "city", "zürich", "rollcall.protocol", "nacos")));
+        node.register(Instance.of("SHOP", "s-2", "s-2.example", "10.1.1.2", new Port(8_082, true))
+                .withMetadata(Map.of("zone", "b"))
+                .withStatus(InstanceStatus.DOWN));
+        node.register("APP10", "ten");
+        node.register("APP2", "two");
+    }
+
+    @Test
+    void applications_in_trouble_come_first_and_a_column_sorts_them() {
+        node.override(node.register("STOCK", "st-1"), InstanceStatus.OUT_OF_SERVICE);
+        look("");
+        see(APPLICATIONS, "STOCK", "SHOP", "APP2", "APP10");
+        see("#applications td.health", "Unavailable", "Degraded", "Healthy", "Healthy");
+        see("#applications td.notes", "1 out of service · 1 override", "1 down", "", "");
+        see("#summary", "5 instances in 4 applications · 2 in trouble");
+        see(".notices > *");
+
+        press("Application");
+        see(APPLICATIONS, "APP2", "APP10", "SHOP", "STOCK");
+        press("Application");
+        see(APPLICATIONS, "STOCK", "SHOP", "APP10", "APP2");
+    }
+
+    @Test
+    void changes_arrive_through_the_watch() {
+        look("");
+        cdp("Network.enable", Map.of());
+        cdp("Network.setBlockedURLs", Map.of("urls", List.of("*/page/*", "*/applications*", "*/eureka/*")));
+        try {
+            node.register("NEW", "n-1");
+            node.cancel(new InstanceKey("APP2", "two"));
+            node.override(new InstanceKey("APP10", "ten"), InstanceStatus.DOWN);
+            see(APPLICATIONS, "APP10", "SHOP", "NEW");
+        } finally {
+            cdp("Network.setBlockedURLs", Map.of("urls", List.of()));
+            cdp("Network.disable", Map.of());
+        }
+    }
+
+    @Test
+    void an_application_opens_to_its_instances_without_internal_metadata() {
+        node.putJson("/api/v1/instances/SHOP/s-3", InstanceBody.of(LocalNode.instance("SHOP", "s-3")))
+                .expect(204);
+        node.pass(Duration.ofSeconds(12));
+        node.renew(new InstanceKey("SHOP", "s-2"));
+        look("");
+
+        press("SHOP");
+
+        see(INSTANCES, "s-2", "s-1", "s-3");
+        read("#instances td.address", "s-2.example:8082");
+        see("#instances td.renewed", "0 s ago", "12 s ago", "12 s ago");
+        see("#instances td.home", "steered", "steered", "steered");
+        see("#instances td.protocol", "HTTP", "Nacos", "HTTP");
+        see("#instances td.registeredBy", "–", "–", "127.0.0.1");
+        see("#instances td.metadata", "", "city=zürich", "");
+    }
+
+    @Test
+    void the_search_covers_names_addresses_and_metadata() {
+        look("");
+        for (String words : List.of("s-1 SHOP", "S-1.example:8081", "[2001:db8::2]:8081", "zone=a", "Zürich")) {
+            type("#search", words);
+            see(INSTANCES, "s-1");
+            see(APPLICATIONS, "SHOP");
+            element("#search").sendKeys(Keys.ESCAPE);
+            see(INSTANCES);
+        }
+        type("#search", "nacos");
+        read("#applications", "No listed instance matches.");
+        press("Clear filters");
+        see(APPLICATIONS, "SHOP", "APP2", "APP10");
+    }
+
+    @Test
+    void filters_select_by_status_zone_and_mode_and_the_url_keeps_them() {
+        node.persist(LocalNode.instance("DB", "db-1"));
+        look("#status=SICK&sort=%ZZ&view=none");
+        choose("Mode", "persistent");
+        see(APPLICATIONS, "DB");
+        choose("Mode", "");
+        click("[data-status=DOWN]");
+        see(APPLICATIONS, "SHOP");
+        choose("Zone", "a");
+        see(APPLICATIONS);
+
+        browser.navigate().back();
+        see(APPLICATIONS, "SHOP");
+        type("#search", "shop");
+        browser.navigate().refresh();
+        see(INSTANCES, "s-2");
+        see("[aria-pressed=true]", "1 down");
+        browser.navigate().back();
+        see(INSTANCES);
+        assertThat(element("#search").getDomProperty("value")).isEmpty();
+    }
+
+    @Test
+    void a_namespace_is_chosen_in_the_header_or_by_the_path() {
+        node.putJson("/ns/dev/api/v1/instances/TRIAL/t-1", InstanceBody.of(LocalNode.instance("TRIAL", "t-1")))
+                .expect(204);
+        look("");
+        see(APPLICATIONS, "SHOP", "APP2", "APP10");
+
+        choose("Namespace", "dev");
+        see(APPLICATIONS, "TRIAL");
+
+        open(node.url() + "/ns/dev/#app=TRIAL&id=t-1");
+        read("#verdict", "callers see it as up");
+        press("Drain");
+        read("dialog pre", "rollcall drain TRIAL t-1 --namespace dev --at " + node.url());
+        confirm();
+        read("#verdict", "rollcall override --namespace dev TRIAL t-1 none");
+    }
+
+    @Test
+    void ten_thousand_instances_are_shown_in_pages_and_stay_live() {
+        for (int i = 0; i < 10_000; i++) {
+            node.register(i < 5_000 ? "BIG" : "SMALL" + i % 500, "i-" + i);
+        }
+        look("");
+        read("#summary", "10,004 instances in 504 applications");
+        read("#applications .pages", "1–50 of 504");
+        assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
+        type("#search", "i-9999");
+        see(INSTANCES, "i-9999");
+
+        browser.get(node.url() + "/#app=BIG");
+        press("Next");
+        read("#instances .pages", "51–100 of 5,000");
+        press("Previous");
+        node.override(new InstanceKey("BIG", "i-4321"), InstanceStatus.DOWN);
+        see("#instances tbody tr:first-child th", "i-4321");
+        assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
+    }
+
+    @Test
+    void markup_stays_text_in_every_field_of_every_view() {
+        String markup = "<img src=x onerror=\"alert('run')\">";
+        Instance marked = Instance.of(markup, markup, markup, markup, new Port(80, true))
+                .withMetadata(Map.of(markup, markup, "zone", markup, "turned", "a\u202Eb"))
+                .withLinks(new Links("javascript:alert(1)", "https://s.example/" + markup, null, null));
+        node.register(marked);
+        node.cancel(node.register(markup, markup + "gone"));
+        String encoded = URLEncoder.encode(markup, StandardCharsets.UTF_8);
+        look("#filter=" + encoded);
+        read("#gone", markup + "gone");
+        read("#instances", markup + ":80", markup + "=" + markup);
+        assertOnlyText();
+        browser.get(node.url() + "/#view=changes&filter=" + encoded);
+        read("#changes", markup + "gone");
+        assertOnlyText();
+        browser.get(node.url() + "/#app=" + encoded);
+        read("#changes", markup + "gone");
+        read("#instances td.zone", markup);
+        assertOnlyText();
+
+        click("#instances tbody th a");
+        read("#metadata", markup + markup, "a\uFFFDb");
+        read("#details", "javascript:alert(1)");
+        see("#details a[rel='noopener noreferrer']", "https://s.example/" + markup);
+        press("Drain host");
+        read("dialog pre", "'<img src=x onerror=\"alert('\\''run'\\'')\">'");
+        assertOnlyText();
+        confirm();
+        read("#verdict", "set out of service");
+        assertOnlyText();
+    }
+
+    private static void assertOnlyText() {
+        see("img[src=x], body script, [onerror], a[href^=javascript]");
+    }
+
+    @Test
+    void the_keyboard_reaches_an_instance_and_its_actions() {
+        look("");
+        key("/");
+        key("s-1");
+        see(INSTANCES, "s-1");
+        tabTo("#instances tbody th a");
+        assertThat(focused().getCssValue("outline-style")).isEqualTo("solid");
+        key(Keys.ENTER);
+        see("h1:focus", "s-1");
+        tabTo("[aria-label='Drain s-1']");
+        key(Keys.ENTER);
+        see("dialog :focus", "Cancel");
+        tabTo("dialog [type=submit]");
+        key(Keys.ENTER);
+        see(".buttons :focus", "Put back");
+    }
+
+    private static WebElement focused() {
+        return browser.switchTo().activeElement();
+    }
+
+    private static void key(CharSequence keys) {
+        new Actions(browser).sendKeys(keys).perform();
+    }
+
+    private static void tabTo(String css) {
+        for (int i = 0; i < 20 && texts(css + ":focus").isEmpty(); i++) {
+            key(Keys.TAB);
+        }
+        assertThat(texts(css + ":focus")).as(css).hasSize(1);
+    }
+}

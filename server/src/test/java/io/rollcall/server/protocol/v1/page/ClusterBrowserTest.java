@@ -1,0 +1,123 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.protocol.v1.ClusterReports;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the view of the cluster, and what the page says when nodes fail. */
+class ClusterBrowserTest extends HeadlessBrowserTest {
+
+    @Test
+    void missing_links_are_drawn_and_explained() {
+        node.cluster = ClusterReports.whole();
+        look("#view=cluster");
+        see("#nodes td.link", "Up", "Up", "Up");
+        see(".title .state", "Healthy");
+        read("#heap", "Registry", "Cached answers", "MiB");
+
+        node.cluster = ClusterReports.broken();
+
+        see("#nodes td.link", "Not ready", "Down", "One way", "New");
+        see("#picture .broken title", "a and b: broken", "a and c: broken");
+        read(
+                "#problems",
+                "This node is not ready: nobody was heard of for 10 s.",
+                "Node b does not answer.Connection refused.",
+                "the key peers of node c",
+                "hides 16 instances",
+                "The certificate ends on 2026-03-12");
+    }
+
+    @Test
+    void a_node_that_is_not_ready_says_why_and_becomes_live() {
+        node.state.mayBeRead(false);
+        load(node.url());
+        see("#connection", "Not ready");
+        read("#disconnected", "does not show its instances");
+
+        node.state.mayBeRead(true);
+
+        see("#connection", "Live");
+        see("#disconnected");
+    }
+
+    @Test
+    void a_demo_says_when_it_stages_an_outage() {
+        look("");
+        see("#demo");
+
+        node.node.part(PagePart.class).markAsDemo(Optional::empty);
+        see("#demo", "This is a demo. Its services are samples.");
+
+        node.node.part(PagePart.class).markAsDemo(() -> Optional.of("Staged outage: zone-a is cut off."));
+        see("#demo", "This is a demo. Staged outage: zone-a is cut off.");
+    }
+
+    @Test
+    void instances_that_another_node_holds_are_marked_and_released_here(@TempDir Path folder) throws IOException {
+        try (PageCluster cluster = PageCluster.inVirtualTime(folder)) {
+            cluster.b.holdTen();
+            open(cluster.a.url() + "/#app=HELD&filter=held-0");
+            see("#instances .mark", "held");
+            see("#instances td.home", "b");
+            see("#instances td.renewed", "100 s ago");
+
+            press("Release held");
+            confirm();
+
+            see("#outcome", "HELD: released 10 instances.");
+            cluster.time.passUntil(() -> cluster.b.registry.size() == 0);
+        }
+    }
+
+    /** Real nodes with Raft are slow to start, so one test follows them through all their failures. */
+    @Test
+    void a_failing_health_check_a_lost_member_and_the_death_of_the_page_s_node_are_named(@TempDir Path folder)
+            throws IOException {
+        try (PageCluster cluster = PageCluster.withRaft(folder)) {
+            eventually(() -> assertThat(cluster.isWhole()).isTrue());
+            Instance database = Instance.of("DB", "db-1", "127.0.0.1", "127.0.0.1", new Port(Ports.free(), true))
+                    .withMetadata(Map.of("rollcall.check", "tcp", "rollcall.check.interval", "1s"));
+            eventually(() -> cluster.a.persist(database));
+            open(cluster.a.url());
+
+            press("DB");
+            press("db-1");
+            read("#verdict", "because it is down", "Its health check fails", "refused");
+            read("#check", "Last result", "refused", "Checked by");
+            see("#nodes dt", "a", "b", "c");
+
+            click("nav a[href='#view=cluster']");
+            see("#raft header .state", "Healthy");
+            read("#raft td.role", "Leader", "Follower");
+            see("#picture line.up title", "a and b: up", "a and c: up", "b and c: up");
+            ScreenshotsBrowserTest.take("cluster-whole");
+
+            cluster.c.close();
+            see("#raft header .state", "At risk");
+            see("#raft td.link", "Reachable", "Reachable", "Unreachable");
+            read("#problems", "Node c does not answer.", "One more failure stops changes of persistent entries.");
+            ScreenshotsBrowserTest.take("cluster");
+
+            cluster.a.close();
+            see("#connection", "Offline");
+            read("#disconnected", "Node a does not answer.");
+            ScreenshotsBrowserTest.take("offline");
+            click("nav a[href='#']");
+            type("#search", "db-1");
+            see("#instances tbody th", "db-1");
+            press("b");
+            see("#node", "b");
+            see("#instances tbody th", "db-1");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the login form. */
+class LoginBrowserTest extends HeadlessBrowserTest {
+    private final AccessList list;
+
+    @AutoClose
+    private final LocalNode secured;
+
+    LoginBrowserTest(@TempDir Path folder) {
+        list = new AccessList(folder)
+                .add("ops", "admin")
+                .add("zoë", "register=ORDERS*,CART")
+                .add("team", "read@dev");
+        secured = LocalNode.of(list.settings(), true);
+        secured.register("ORDERS", "o-1");
+    }
+
+    @Test
+    void a_wrong_secret_is_explained_and_the_right_one_is_not_kept() {
+        load(secured.url() + "/#app=ORDERS");
+        logIn("zoë", "wrong");
+        see("#login .failure", "The name or the secret is wrong.");
+        see("#instances");
+
+        logIn("zoë", AccessList.secret("zoë"));
+
+        see("#instances tbody th", "o-1");
+        see("#rights", "zoë may change ORDERS*, CART");
+        assertThat(strings("return [...Object.values(sessionStorage), ...Object.values(localStorage)]"))
+                .singleElement()
+                .asString()
+                .startsWith("login.");
+        assertThat(browser.manage().getCookies()).isEmpty();
+        assertThat(browser.getCurrentUrl()).isEqualTo(secured.url() + "/#app=ORDERS");
+    }
+
+    @Test
+    void a_login_survives_a_reload_and_ends_with_the_logout() {
+        load(secured.url());
+        logIn("ops", AccessList.secret("ops"));
+        see("#connection", "Live");
+        browser.navigate().refresh();
+        see("#applications tbody th", "ORDERS");
+
+        press("Log out");
+        see("#applications");
+        browser.navigate().refresh();
+
+        see("#login h1", "Log in to Rollcall");
+        assertThat(number("sessionStorage.length")).isZero();
+    }
+
+    @Test
+    void after_its_secret_is_removed_the_page_asks_again() {
+        load(secured.url());
+        logIn("ops", AccessList.secret("ops"));
+        see("#connection", "Live");
+
+        list.remove("ops");
+
+        see("#login .failure", "Your login has ended, or its secret was removed. Log in again.");
+    }
+
+    @Test
+    void an_identity_without_rights_in_public_starts_in_its_own_namespace() {
+        load(secured.url());
+        logIn("team", AccessList.secret("team"));
+
+        read("#applications", "Nothing is registered here.", "/ns/dev/eureka/");
+        see("#connection", "Live");
+    }
+
+    @Test
+    void a_node_without_an_access_file_shows_no_login() {
+        look("");
+
+        see("#identity, #login");
+    }
+}

@@ -1,0 +1,188 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the documents that the page reads, at one node and in a cluster. */
+class PageDocumentsTest {
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+    private List<String> ids(String path) {
+        return node.get(path).expect(200).json().findValuesAsText("id");
+    }
+
+    @Test
+    void an_expired_instance_is_lost_for_an_hour_and_a_cancelled_one_is_only_gone() {
+        node.register("ORDERS", "expired");
+        node.cancel(node.register("ORDERS", "cancelled"));
+        node.cancel(node.register("ORDERS", "back"));
+        node.pass(Duration.ofSeconds(91));
+        InstanceKey back = node.register("ORDERS", "back");
+
+        assertThat(ids("/page.json")).containsExactly("expired");
+        assertThat(ids("/page/gone")).containsExactly("expired", "cancelled");
+        assertThat(ids("/page/gone?filter=ORDERS+renewed")).containsExactly("expired");
+        assertThat(ids("/page/gone?app=stock")).isEmpty();
+
+        node.cancel(back);
+        node.pass(Duration.ofHours(1));
+        assertThat(ids("/page.json")).isEmpty();
+        assertThat(ids("/page/gone?app=orders")).containsExactly("back", "expired", "cancelled");
+    }
+
+    @Test
+    void changes_are_the_newest_events_and_a_storm_does_not_hide_those_of_another_application() {
+        node.override(node.register("ORDERS", "o-1"), InstanceStatus.DOWN);
+        for (int i = 0; i < 1_100; i++) {
+            node.cancel(node.register("STORM", "s-" + i));
+        }
+
+        assertThat(ids("/page/changes")).hasSize(LocalAnswers.MOST_EVENTS).startsWith("s-1099");
+        assertThat(node.json("/page/changes?app=orders").findValuesAsText("says"))
+                .containsExactly("was set to DOWN", "registered");
+    }
+
+    @Test
+    void each_document_shows_only_its_namespace() {
+        for (int i = 0; i < 10; i++) {
+            node.putJson(
+                            "/ns/dev/api/v1/instances/TRIAL/t-" + i,
+                            InstanceBody.of(LocalNode.instance("TRIAL", "t-" + i)))
+                    .expect(204);
+        }
+        node.delete("/ns/dev/api/v1/instances/TRIAL/t-0").expect(204);
+        node.pass(Duration.ofSeconds(100));
+
+        for (String path : List.of("/page/changes", "/page/gone", "/page/nodes", "/page/story?app=TRIAL&id=t-1")) {
+            assertThat(ids(path)).as(path).isEmpty();
+            assertThat(node.json("/ns/dev" + path).findValuesAsText("app"))
+                    .as(path)
+                    .containsOnly("TRIAL");
+        }
+        assertThat(ids("/page/leases?app=dev/TRIAL&id=t-1")).isEmpty();
+        assertThat(ids("/page/changes?app=dev/TRIAL")).isEmpty();
+        assertThat(node.json("/ns/dev/page/story?app=TRIAL&id=t-1").toString()).contains("9 of 9 leases");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/page/changes", "/page/story?app=ORDERS&id=o-1", "/page/leases?app=ORDERS&id=o-1"})
+    void only_operators_learn_who_made_a_change(String path, @TempDir Path folder) {
+        AccessList list = new AccessList(folder).add("alice", "operate").add("reader", "read");
+        try (LocalNode secured = LocalNode.of(list.settings(), true)) {
+            String alice = AccessList.basic("alice");
+            secured.putJson(
+                            "/api/v1/instances/ORDERS/o-1",
+                            InstanceBody.of(LocalNode.instance("ORDERS", "o-1")),
+                            "Authorization",
+                            alice)
+                    .expect(204);
+
+            assertThat(secured.get(path, "Authorization", alice).text()).contains("alice at 127.0.0.1");
+            assertThat(secured.get(path, "Authorization", AccessList.basic("reader"))
+                            .text())
+                    .contains("o-1")
+                    .doesNotContain("alice");
+        }
+    }
+
+    @Test
+    void the_series_has_rates_and_keeps_one_hour() {
+        InstanceKey order = node.register("ORDERS", "o-1");
+        node.renew(order);
+        node.renew(order);
+        node.pass(LastHour.STEP);
+
+        JsonNode first = node.json("/page/series").at("/samples/0");
+        assertThat(first.at("/statuses/UP").asInt()).isOne();
+        assertThat(first.path("renewals").asInt()).isEqualTo(24);
+        assertThat(first.path("changes").asInt()).isEqualTo(12);
+
+        node.pass(Duration.ofMinutes(61));
+        JsonNode samples = node.json("/page/series").path("samples");
+        assertThat(samples).hasSize(720);
+        assertThat(samples.get(719).path("at").asLong()).isEqualTo(node.time.millis());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "story?app=ORDERS,name an application and an id",
+        "leases?id=1,name an application",
+        "leases?app=A&MANY,at most 100 ids",
+        "changes?filter=LONG,filter has more than 200 characters",
+        "token,access file"
+    })
+    void bad_input_is_answered_400_with_the_reason(String target, String reason) {
+        node.get("/page/" + target.replace("LONG", "x".repeat(201)).replace("MANY", "id=1&".repeat(101)))
+                .expectProblem(400, reason);
+    }
+
+    @Test
+    void a_node_answers_a_question_of_a_later_release_with_nothing() {
+        Inquiries inquiries = new Inquiries(node.node, new LocalAnswers(node.node));
+
+        assertThat(inquiries.answer("{\"topic\":\"LATER\"}")).isEmpty();
+        assertThat(inquiries.answer("{\"topic\":\"GLANCE\",\"namespace\":\"public\",\"later\":1}"))
+                .contains("steered");
+    }
+
+    @Test
+    void a_node_tells_what_only_the_others_know_and_names_those_that_do_not_answer(@TempDir Path folder)
+            throws IOException {
+        try (PageCluster cluster = PageCluster.inVirtualTime(folder)) {
+            cluster.b
+                    .putJson("/api/v1/instances/ORDERS/o-1", InstanceBody.of(LocalNode.instance("ORDERS", "o-1")))
+                    .expect(204);
+            cluster.time.pass(Duration.ofSeconds(20));
+            cluster.c.put("/api/v1/instances/ORDERS/o-1/override?status=DOWN").expect(204);
+            cluster.time.pass(Duration.ofSeconds(5));
+
+            Eventually.asserted(() -> {
+                assertThat(cluster.a
+                                .json("/page/leases?app=ORDERS&id=o-1")
+                                .at("/leases/0")
+                                .toString())
+                        .contains("\"home\":\"b\"", "\"renewedSecondsAgo\":25", "\"registeredBy\":\"127.0.0.1\"");
+                JsonNode story = cluster.a.json("/page/story?app=orders&id=o-1");
+                assertThat(story.path("cause").asText()).contains("127.0.0.1 set down 5s ago");
+                assertThat(story.path("nodes").findValuesAsText("node")).containsExactly("a", "b", "c");
+                assertThat(cluster.a.json("/page/changes").findValuesAsText("node"))
+                        .containsExactly("c", "b");
+                assertThat(cluster.a.json("/page/nodes").at("/nodes/1/links/c").asText())
+                        .isEqualTo("UP");
+            });
+
+            cluster.b.close();
+            cluster.a.register("ORDERS", "o-2");
+            cluster.time.pass(Duration.ofSeconds(10));
+
+            assertThat(cluster.a
+                            .json("/page/story?app=ORDERS&id=o-1")
+                            .path("notAsked")
+                            .toString())
+                    .contains("\"b\"");
+            assertThat(cluster.a
+                            .json("/page/leases?app=ORDERS&id=o-1")
+                            .at("/leases/0/renewedSecondsAgo")
+                            .isNull())
+                    .isTrue();
+            assertThat(cluster.a.json("/page/series").findValues("lagMillis")).anyMatch(lag -> lag.asLong() >= 4_000);
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package io.rollcall.server.protocol.v1.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.InstanceBody;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks labels, contrast and width of each view in light, dark and on a phone. {@code -Drollcall.write.docs=true} writes
+ * the pictures of the docs, and {@code -Drollcall.screenshots=FOLDER} all pictures.
+ */
+class ScreenshotsBrowserTest extends HeadlessBrowserTest {
+    private static final Map<String, String> IN_DOCS = Map.of(
+            "applications-light",
+            "page.png",
+            "instance-light",
+            "page-instance.png",
+            "cluster-dark",
+            "page-cluster.png");
+
+    /** Returns controls without a name, and texts whose contrast is below WCAG's 4.5. */
+    private static final String FAULTS =
+            """
+            const luminance = (colour) => colour.match(/[\\d.]+/g).slice(0, 3).map((part) => part / 255)
+                .map((part) => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)
+                .reduce((sum, part, i) => sum + part * [0.2126, 0.7152, 0.0722][i], 0.05);
+            const back = (element) => {
+                const colour = getComputedStyle(element).backgroundColor;
+                return colour === 'rgba(0, 0, 0, 0)' ? back(element.parentElement) : colour;
+            };
+            const faint = [...document.querySelectorAll('#page *')].filter((element) => {
+                const ratio = luminance(getComputedStyle(element).color) / luminance(back(element));
+                return [...element.childNodes].some((child) => child.data?.trim()) && Math.max(ratio, 1 / ratio) < 4.5;
+            });
+            const nameless = [...document.querySelectorAll('a, button, input, select, textarea')].filter((control) =>
+                !control.ariaLabel && !control.labels?.length && !(control.matches('a, button') && control.textContent));
+            return [...faint, ...nameless].map((element) => element.outerHTML);
+            """;
+
+    private enum Look {
+        LIGHT(1280, "light"),
+        DARK(1280, "dark"),
+        PHONE(375, "light");
+
+        final int width;
+        final String colours;
+
+        Look(int width, String colours) {
+            this.width = width;
+            this.colours = colours;
+        }
+    }
+
+    /** Checks the present view in each look, and writes the pictures that are wanted. */
+    static void take(String view) {
+        try {
+            for (Look look : Look.values()) {
+                resize(look, 500);
+                cdp(
+                        "Emulation.setEmulatedMedia",
+                        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", look.colours))));
+                String name = view + "-" + look.name().toLowerCase(Locale.ROOT);
+                eventually(() -> assertThat(number("document.documentElement.scrollWidth"))
+                        .as(name)
+                        .isEqualTo(look.width));
+                assertThat(strings(FAULTS)).as(name).isEmpty();
+                write(look, name);
+            }
+        } finally {
+            cdp("Emulation.clearDeviceMetricsOverride", Map.of());
+            cdp("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+        }
+    }
+
+    private static void resize(Look look, long height) {
+        cdp(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", look.width, "height", height, "deviceScaleFactor", 1, "mobile", look == Look.PHONE));
+    }
+
+    private static void write(Look look, String name) {
+        List<Path> files = new ArrayList<>();
+        String folder = System.getProperty("rollcall.screenshots");
+        if (folder != null) {
+            files.add(Path.of(folder, name + ".png"));
+        }
+        if (Boolean.getBoolean("rollcall.write.docs") && IN_DOCS.containsKey(name)) {
+            files.add(Path.of("../docs", IN_DOCS.get(name)));
+        }
+        for (Path file : files) {
+            resize(look, Math.min(1_400, number("document.documentElement.scrollHeight")));
+            Object png = browser.executeCdpCommand("Page.captureScreenshot", Map.of())
+                    .get("data");
+            try {
+                Files.write(file, Base64.getDecoder().decode(String.valueOf(png)));
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+        }
+    }
+
+    /** Runs a shop for four minutes, in which some of its instances get into trouble. */
+    private static void runShop(PageCluster cluster) {
+        List<LocalNode> nodes = List.of(cluster.a, cluster.b, cluster.c);
+        List<Instance> shop = new ArrayList<>();
+        List<String> services = List.of(
+                "cart", "catalog", "checkout", "gateway", "mail", "orders", "payments", "search", "shipping", "stock");
+        for (String service : services) {
+            for (int number = 1; number <= service.length() - 2; number++) {
+                String host = "10.2" + shop.size() % 3 + ".0." + (10 + shop.size());
+                Instance instance = Instance.of(service, service + "-" + number, host, host, new Port(8_080, true))
+                        .withLease(new LeaseTerms(30, 90))
+                        .withMetadata(Map.of("zone", "eu-" + "abc".charAt(shop.size() % 3), "version", "2.4.1"));
+                nodes.get(shop.size() % 3)
+                        .putJson("/api/v1/instances/" + instance.key(), InstanceBody.of(instance))
+                        .expect(204);
+                shop.add(instance);
+            }
+        }
+        for (int second = 0; second < 240; second++) {
+            for (int i = second % 30; i < shop.size(); i += 30) {
+                if (second < 90 || !shop.get(i).id().equals("orders-2")) {
+                    nodes.get(i % 3).renew(shop.get(i).key());
+                }
+            }
+            if (second == 60) {
+                cluster.b
+                        .put("/api/v1/instances/ORDERS/orders-3/override?status=OUT_OF_SERVICE")
+                        .expect(204);
+            }
+            if (second == 200) {
+                cluster.a.register(
+                        shop.get(0).withStatus(InstanceStatus.DOWN).withLastDirtyTimestamp(cluster.time.millis()));
+            }
+            cluster.time.pass(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
+    void each_view_has_labels_and_contrast_and_fits_a_phone(@TempDir Path folder) throws IOException {
+        try (PageCluster cluster = PageCluster.inVirtualTime(folder, "self-preservation.enabled=false")) {
+            runShop(cluster);
+            open(cluster.a.url());
+            read("#applications", "1 expired", "1 down");
+            take("applications");
+            press("ORDERS");
+            see("#instances td.protocol", "HTTP", "HTTP", "HTTP");
+            read("#gone", "orders-2");
+            read("#changes", "orders-2");
+            take("application");
+            press("orders-3");
+            read("#details", "Home node");
+            see("#nodes dt", "a", "b", "c");
+            take("instance");
+            press("Remove");
+            read("dialog", "rollcall cancel");
+            take("question");
+            press("Cancel");
+            press("Changes");
+            read("#changes", "orders-2");
+            take("changes");
+            press("Last hour");
+            read("#plot-lag .u-legend", "Lag");
+            take("plots");
+        }
+    }
+
+    @Test
+    void long_names_and_the_forms_fit_a_phone(@TempDir Path folder) {
+        try (LocalNode secured =
+                LocalNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
+            secured.register(
+                    Instance.of("X".repeat(200), "i".repeat(200), "h".repeat(200), "10.0.0.1", new Port(80, true))
+                            .withMetadata(Map.of("key", "v".repeat(500))));
+            load(secured.url() + "/#filter=xxx");
+            logIn("ops", "wrong");
+            read("#login", "is wrong");
+            take("login");
+            logIn("ops", AccessList.secret("ops"));
+            read("#instances", "iii");
+            take("long-names");
+            press("New entry");
+            read("dialog", "rollcall register");
+            take("entry");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+// The documents that the page reads from its node, with the fields that it uses.
+
+declare const uPlot: typeof import("uplot");
+
+type Child = import("preact").ComponentChildren;
+type Tone = "good" | "warn" | "bad" | "info" | "plain";
+type InstanceName = { app: string; id: string };
+
+type EurekaPort = { $: number; "@enabled": string };
+type EurekaInstance = {
+  instanceId?: string; app: string; hostName: string; ipAddr: string; status: string; overriddenStatus?: string;
+  port?: EurekaPort; securePort?: EurekaPort; vipAddress?: string; homePageUrl?: string; statusPageUrl?: string;
+  metadata?: Record<string, string>; dataCenterInfo?: { metadata?: Record<string, string> };
+  leaseInfo?: { registrationTimestamp: number; durationInSecs: number };
+};
+type WatchChange = { action: "DELETED"; app: string; id: string }
+  | { action: "ADDED" | "MODIFIED"; instance: EurekaInstance };
+
+type Identity = { name: string | null; role: string; patterns: string[]; namespaces: string[] };
+type DrainReport = { complete: boolean; slowestPollMillis: number; nodes: { name: string; state: string }[] };
+
+type Change = InstanceName & { at: string; event: string; says: string; by: string | null; node: string; times: number };
+type PageState = { node: string; version: string; now: string; demo: boolean; lost: Change[] };
+type Changes = { changes: Change[] };
+
+type Hold = {
+  silentNode: string | null; since: string; until: string | null; reason: string; count: number; held: InstanceName[];
+};
+type NodeGlance = { node: string; links: Record<string, string>; holds: Hold[]; outage: string | null };
+type Glances = { nodes: NodeGlance[] };
+
+type LeaseFacts = {
+  id: string; home: string | null; renewedSecondsAgo: number | null; secondsLeft: number | null;
+  protocol: string | null; registeredBy: string | null;
+};
+type Leases = { leases: LeaseFacts[] };
+
+type Check = { standing: string; what: string | null; target: string | null; node: string | null; says: string };
+type Story = {
+  cause: string; next: string; check: Check | null; notAsked: string[];
+  nodes: { node: string; known: boolean; story: string[] }[]; events: Change[];
+};
+
+type Sample = { at: number; statuses: Record<string, number>; renewals: number; changes: number; lagMillis: number };
+type Series = { samples: Sample[] };
+
+type ClusterNode = {
+  name: string; self: boolean; vouchedMillisAgo: number | null; behind: number; homes: number; hidden: number;
+};
+type ClusterPeer = {
+  address: string; node: string | null; link: string; detail: string | null; queued: number;
+  digest: { millisAgo: number | null; result: string | null };
+};
+type EurekaPeer = {
+  address: string; link: string; detail: string | null; acknowledgedMillisAgo: number | null; queued: number;
+};
+type Cluster = {
+  node: string; ready: boolean; notReadyBecause: string | null; alone: boolean; warnings: string[];
+  mesh: { summary: string; missing: { what: string; node: string | null; link: string | null; why: string; look: string }[] };
+  nodes: ClusterNode[]; peers: ClusterPeer[]; eureka: { peers: EurekaPeer[]; onlyThroughEureka: number };
+  heap: { liveBytes: number; maxBytes: number; budgetBytes: number; shares: Record<string, HeapShare> };
+  roomForInstances: number;
+};
+type HeapShare = { usedBytes: number; capacityBytes: number };
+
+type RaftMember = {
+  name: string; address: string | null; role: string | null; reachable: boolean; comparison: string; lag: number | null;
+};
+type Raft = {
+  state: string; why: string | null; self?: string; leader?: string | null; term?: number; entries?: number;
+  members?: RaftMember[]; staleBecause?: string | null; disk?: { nearlyFull: boolean };
+};
+type Namespaces = { namespaces: { name: string }[] };

@@ -1,0 +1,2 @@
+// The node serves this file from a WebJar.
+export * from "preact/hooks";
