@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.wire.Namespace;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * stored separately, so that logs and exceptions cannot contain them.
  */
 public final class ServerAddress {
-    private static final Pattern NAMESPACE = Pattern.compile("[A-Za-z0-9_-]{1,128}");
-
     /** The parts of a path: the context, the namespace, and the suffix for Eureka clients. */
     private static final Pattern PATH = Pattern.compile("(.*?/)(?:ns/([^/]+)/)?((?:eureka/)?(?:v2/)?)");
 
@@ -91,12 +90,11 @@ public final class ServerAddress {
         if (name.isEmpty()) {
             return this;
         }
-        if (!NAMESPACE.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "namespace '" + name + "' is not allowed; use 1 to 128 letters, digits, dashes and underscores");
+        if (!Namespace.isName(name)) {
+            throw new IllegalArgumentException(Namespace.whyNoName(name));
         }
         Matcher path = pathParts();
-        if (name.equalsIgnoreCase(namespace().orElse("public"))) {
+        if (name.equalsIgnoreCase(namespace().orElse(Namespace.PUBLIC.name()))) {
             return this;
         }
         if (path.group(2) != null) {

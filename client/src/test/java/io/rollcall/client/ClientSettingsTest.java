@@ -46,7 +46,7 @@ class ClientSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "http://a/eureka/,         ../dev, is not allowed",
+        "http://a/eureka/,         ../dev, is not a namespace",
         "http://a/ns/test/eureka/, dev,    is not in the namespace dev",
         "http://a/ns/test/eureka/, public, is not in the namespace public"
     })

@@ -82,7 +82,7 @@ class PropertiesTest {
                 .containsExactly("http://a/ns/dev/eureka/", "http://b/ns/dev/eureka/");
 
         environment.setProperty("spring.cloud.rollcall.namespace", "dev/a");
-        assertThatThrownBy(this::properties).hasMessageContaining("namespace 'dev/a' is not allowed");
+        assertThatThrownBy(this::properties).hasMessageContaining("'dev/a' is not a namespace");
     }
 
     @Test

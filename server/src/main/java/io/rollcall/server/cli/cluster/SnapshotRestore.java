@@ -72,7 +72,7 @@ final class SnapshotRestore implements Subcommand {
 
     @Override
     public int run(Console console) {
-        NodeClient node = at.connect(console, SnapshotCommand.TIMEOUT);
+        NodeClient node = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
         RestorePlan plan = new RestorePlan();
         Head head = readFile(plan::addSaved);
         readPresent(node, plan);

@@ -44,7 +44,7 @@ final class SnapshotSave implements Subcommand {
 
     @Override
     public int run(Console console) {
-        NodeClient node = at.connect(console, SnapshotCommand.TIMEOUT);
+        NodeClient node = at.connectForBackup(console, SnapshotCommand.TIMEOUT);
         requireTarget();
         byte[] content = node.download("raft/entries" + (stale ? "" : "?consistent=true"));
         BackupReader.Head head;

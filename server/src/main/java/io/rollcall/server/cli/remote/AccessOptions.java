@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.remote;
 
-import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.client.wire.Namespace;
@@ -50,12 +49,10 @@ public final class AccessOptions {
     }
 
     private static OptionValue checked(OptionValue namespace) {
-        try {
-            var unused = new Namespace(namespace.value());
-            return namespace;
-        } catch (InvalidInstanceException wrong) {
-            throw new CommandFailedException(namespace.source() + ": " + wrong.getMessage());
+        if (!Namespace.isName(namespace.value())) {
+            throw new CommandFailedException(namespace.source() + ": " + Namespace.whyNoName(namespace.value()));
         }
+        return namespace;
     }
 
     private static TrustedFile open(OptionValue file) {

@@ -48,6 +48,13 @@ public record NodeAccess(
         return namespace.map(address::in).orElse(address);
     }
 
+    /** Forgets the namespace of the variable, and keeps that of the option. */
+    NodeAccess withoutDefaultNamespace() {
+        return new NodeAccess(
+                trustedPath, trusted, credentials, areCredentialsTyped, namespace.filter(given -> given.source()
+                        .equals(CommandVariable.NAMESPACE.option())));
+    }
+
     /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */
     public List<RegistryAddress> ownNodes(Map<String, String> environment) {
         return CommandVariable.AT

@@ -29,8 +29,17 @@ public final class NodeOptions {
 
     /** Creates a client that waits {@code within} for an answer of one node. */
     public NodeClient connect(Console console, Duration within) {
+        return connect(access.open(console), console, within);
+    }
+
+    /** Same as {@link #connect}, for backups. They contain all namespaces, so the variable does not apply. */
+    public NodeClient connectForBackup(Console console, Duration within) {
+        return connect(access.open(console).withoutDefaultNamespace(), console, within);
+    }
+
+    private NodeClient connect(NodeAccess opened, Console console, Duration within) {
         OptionValue at = OptionValue.of(urls, CommandVariable.AT, console)
                 .orElse(new OptionValue(CommandVariable.AT.option(), NodeClient.LOCAL_NODE));
-        return NodeClient.of(access.open(console), at, within);
+        return NodeClient.of(opened, at, within);
     }
 }

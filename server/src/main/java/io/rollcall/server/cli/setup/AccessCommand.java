@@ -18,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,8 +73,7 @@ public final class AccessCommand {
                 index = "1",
                 paramLabel = "ROLE",
                 description = "read, register=APPLICATIONS (names with commas between, * for any part of one), operate,"
-                        + " eureka or admin. read@NAMESPACES, register@NAMESPACES=APPLICATIONS and operate@NAMESPACES"
-                        + " apply only in those namespaces.")
+                        + " eureka or admin.")
         private String role = "";
 
         @Option(
@@ -81,11 +81,19 @@ public final class AccessCommand {
                 description = "Asks for a password, or reads it from the standard input, instead of creating a secret.")
         private boolean hasPassword;
 
+        @Option(
+                names = "--namespace",
+                paramLabel = "NAMES",
+                description =
+                        "Limits the role read, register or operate to these namespaces: names with commas between, * for any"
+                                + " part of one.")
+        private @Nullable String namespaces;
+
         @Override
         public int run(Console console) {
             SecureRandom random = new SecureRandom();
             try {
-                Identity identity = Identity.parse(name, role);
+                Identity identity = identity();
                 if (hasPassword) {
                     add(new AccessFile.Entry(identity, ChosenSecret.of(PasswordPrompt.read(console), random)), console);
                 } else {
@@ -98,6 +106,14 @@ public final class AccessCommand {
             } catch (IllegalArgumentException wrong) {
                 throw new CommandFailedException(String.valueOf(wrong.getMessage()));
             }
+        }
+
+        private Identity identity() {
+            Identity identity = Identity.parse(name, role);
+            if (namespaces != null && !identity.namespaces().isEmpty()) {
+                throw new CommandFailedException("name the namespaces either in ROLE or with --namespace");
+            }
+            return namespaces == null ? identity : identity.in(namespaces);
         }
 
         private void add(AccessFile.Entry entry, Console console) {

@@ -73,6 +73,14 @@ class DiffCommandTest {
                 .toArray(String[]::new));
     }
 
+    @Test
+    void a_registry_without_namespaces_is_read_whole_with_a_note() {
+        CommandRun run = diff("--namespace", "dev");
+
+        assertThat(run.out()).contains("/ns/dev/eureka/ has 0 instances", "ORDERS/o-1: only at the second");
+        assertThat(run.err()).hasLineCount(1).contains("has no namespaces, so all of it is read");
+    }
+
     private int watch(Duration length, Duration timeout) {
         Console around = new Console(
                 Map.of(),
