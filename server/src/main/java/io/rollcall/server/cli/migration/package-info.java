@@ -1,4 +1,4 @@
-/** Migration commands. They use only the Eureka client protocol, so each registry may be a Eureka server. */
+/** The commands that copy and compare registries: Rollcall nodes, Eureka servers and Nacos servers. */
 @NullMarked
 package io.rollcall.server.cli.migration;
 

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import org.glassfish.grizzly.http.server.Request;
 
 /** The instances of an application that came and went lately, in the form of {@link HistoryResource}. */
-@Path(NativeApi.BASE + "/applications/{app}/history")
+@Path(NativeApiFeature.BASE + "/applications/{app}/history")
 public record ApplicationHistoryResource(HistoryResource instances) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)

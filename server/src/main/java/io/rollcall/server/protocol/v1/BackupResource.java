@@ -42,7 +42,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** All persistent entries as one file, and their restoration. */
-@Path(NativeApi.BASE + "/raft/entries")
+@Path(NativeApiFeature.BASE + "/raft/entries")
 public record BackupResource(Registry registry, PersistentEntries entries, InstantSource wall) {
     /** Returns the entries at one moment. Blocks its worker while they are compressed. */
     @GET

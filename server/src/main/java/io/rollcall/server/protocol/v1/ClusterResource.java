@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param maxInstances the setting {@code limits.instances}
  */
-@Path(NativeApi.BASE + "/cluster")
+@Path(NativeApiFeature.BASE + "/cluster")
 public record ClusterResource(
         Supplier<ClusterReport> current, @Nullable AccessControl access, Registry registry, int maxInstances) {
     @GET

@@ -29,7 +29,7 @@ import org.glassfish.grizzly.http.server.Request;
  * <p>Readers see the events. Only {@link Role#OPERATE} and {@link Role#ADMIN} see who caused them: each service has the
  * secret of a reader, and the names and addresses of operators would help to guess theirs.
  */
-@Path(NativeApi.BASE + "/instances/{app}/{id}/history")
+@Path(NativeApiFeature.BASE + "/instances/{app}/{id}/history")
 public record HistoryResource(InstanceHistory history, String node) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)

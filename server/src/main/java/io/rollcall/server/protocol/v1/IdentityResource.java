@@ -17,7 +17,7 @@ import java.util.Locale;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Tells a caller who it is for this node, and what it may do, so that the web page offers only that. */
-@Path(NativeApi.BASE + "/identity")
+@Path(NativeApiFeature.BASE + "/identity")
 public record IdentityResource() {
 
     @GET

@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.Response;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Lists {@code public} and the namespaces that have instances, as far as the caller may read them. */
-@Path(NativeApi.BASE + "/namespaces")
+@Path(NativeApiFeature.BASE + "/namespaces")
 public record NamespacesResource(RegistryReader reader) {
 
     @GET

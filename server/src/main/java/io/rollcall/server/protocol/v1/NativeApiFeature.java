@@ -1,24 +1,43 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.view.RegistryReader;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.List;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 
 /** The native API below {@code /api/v1} and the health probes. */
 public final class NativeApiFeature implements Feature {
+    static final String BASE = "api/v1";
+
     @Override
     public Part open(NodeContext node) {
-        return Part.of(NativeApi.endpoints(
-                node.config(),
-                node.registry(),
-                node.core().entries(),
-                node.reader(),
-                node.core().watches(),
-                node.deliveries(),
-                node.environment().wall(),
-                node,
-                node::report,
-                node.access(),
-                node.http().workers().executor(WorkerPool.LONG_POLLS)));
+        Registry registry = node.registry();
+        RegistryReader reader = node.reader();
+        InstantSource wall = node.environment().wall();
+        AccessControl access = node.access();
+        String name = node.config().get(Keys.NAME);
+        HistoryResource history = new HistoryResource(registry.history(), name);
+        return Part.of(List.of(
+                new NativeInstanceResource(registry, reader, wall, node.deliveries()),
+                history,
+                new ApplicationHistoryResource(history),
+                new RenewalsResource(registry),
+                new WatchResource(node.core().watches(), node.http().workers().executor(WorkerPool.LONG_POLLS)),
+                new OverviewResource(registry, reader),
+                new ProtectionResource(registry),
+                new RaftResource(node.core().entries()),
+                new BackupResource(registry, node.core().entries(), wall),
+                new ClusterResource(node::report, access, registry, node.config().get(Keys.LIMIT_INSTANCES)),
+                new NamespacesResource(reader),
+                new IdentityResource(),
+                new VersionResource(name),
+                new OpenApiResource(),
+                new HealthResource(node, access == null || access.admitsAnonymous())));
     }
 }

@@ -43,7 +43,7 @@ import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The native API for one instance. The ETag of a persistent entry is its version. */
-@Path(NativeApi.BASE + "/instances/{app}/{id}")
+@Path(NativeApiFeature.BASE + "/instances/{app}/{id}")
 public final class NativeInstanceResource {
     private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);

@@ -20,7 +20,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 
 /** The applications of the registry and the instances of one application, for operators and tools. */
-@Path(NativeApi.BASE + "/applications")
+@Path(NativeApiFeature.BASE + "/applications")
 public record OverviewResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)

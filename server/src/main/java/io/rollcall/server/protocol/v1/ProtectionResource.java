@@ -20,7 +20,7 @@ import java.util.List;
 import org.glassfish.grizzly.http.server.Request;
 
 /** The instances that self-preservation holds, and why. An operator can release them if they are really gone. */
-@Path(NativeApi.BASE + "/protection")
+@Path(NativeApiFeature.BASE + "/protection")
 public record ProtectionResource(Registry registry) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** State and members of the Raft group for persistent entries. Members change only through these routes. */
-@Path(NativeApi.BASE + "/raft")
+@Path(NativeApiFeature.BASE + "/raft")
 public record RaftResource(PersistentEntries entries) {
 
     record SnapshotTaken(long seq) {}

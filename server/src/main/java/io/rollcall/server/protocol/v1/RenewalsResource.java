@@ -24,7 +24,7 @@ import java.util.Set;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Renews many instances, each with a status of its own. A malformed request renews none. */
-@Path(NativeApi.BASE + "/renewals")
+@Path(NativeApiFeature.BASE + "/renewals")
 public record RenewalsResource(Registry registry) {
     @POST
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.RENEWALS, body = BodyLimit.BATCH)

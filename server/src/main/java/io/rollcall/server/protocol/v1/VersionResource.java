@@ -11,7 +11,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 /** The name of this node, and its versions of Rollcall and Java. */
-@Path(NativeApi.BASE + "/version")
+@Path(NativeApiFeature.BASE + "/version")
 public record VersionResource(String node) {
 
     record VersionDocument(String version, String java, String node) {}

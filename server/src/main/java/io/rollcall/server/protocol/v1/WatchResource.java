@@ -32,7 +32,7 @@ import org.glassfish.grizzly.nio.NIOConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Starts watches: streams of events, or one answer after the next change (long polling). */
-@Path(NativeApi.BASE + "/watch")
+@Path(NativeApiFeature.BASE + "/watch")
 public record WatchResource(WatchHub hub, Executor longPolls) implements DirectResource {
     /** The heap for each name in a filter, and for each character of the query, in all their copies. */
     private static final int NAME_BYTES = 128;
