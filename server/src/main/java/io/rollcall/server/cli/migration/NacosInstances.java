@@ -21,7 +21,7 @@ final class NacosInstances {
     private NacosInstances() {}
 
     /**
-     * Returns what an import registers. Its timestamp is 0, so a registration by its client replaces it. Nobody renews it
+     * Returns what an import registers. Its timestamp is 0, so a registration by its client replaces it. It is not renewed
      * until its client moves, so it gets at least the default lease instead of the 15 s of Nacos.
      */
     static RegisteredInstance imported(ServiceName service, NacosInstance from) {

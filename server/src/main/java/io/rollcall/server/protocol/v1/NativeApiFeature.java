@@ -2,14 +2,13 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.List;
-import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.Feature;
-import io.rollcall.server.protocol.NodeContext;
 
 /** The native API below {@code /api/v1} and the health probes. */
 public final class NativeApiFeature implements Feature {
@@ -33,7 +32,8 @@ public final class NativeApiFeature implements Feature {
                 new ProtectionResource(registry),
                 new RaftResource(node.core().entries()),
                 new BackupResource(registry, node.core().entries(), wall),
-                new ClusterResource(node::report, access, registry, node.config().get(Keys.LIMIT_INSTANCES)),
+                new ClusterResource(
+                        node::report, access, registry, node.config().get(Keys.LIMIT_INSTANCES)),
                 new NamespacesResource(reader),
                 new IdentityResource(),
                 new VersionResource(name),

@@ -56,7 +56,7 @@ public record EntryRestorer(Registry registry, Caller caller) {
             } else if (result instanceof Outcome.Refused no && no.reason() != Outcome.Reason.PRECONDITION_FAILED) {
                 failure = Optional.of(no);
             } else {
-                left.add(new Left(one.getKey(), "somebody else has changed it meanwhile"));
+                left.add(new Left(one.getKey(), "it changed during the restore"));
             }
         }
         return new RestoreReport(restored, List.copyOf(left), failure);

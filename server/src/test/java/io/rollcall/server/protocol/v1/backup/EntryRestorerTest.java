@@ -49,7 +49,7 @@ class EntryRestorerTest {
     }
 
     @Test
-    void an_entry_that_somebody_else_has_registered_meanwhile_stays() {
+    void an_entry_that_is_registered_during_the_restore_stays() {
         try (LocalNode node = new LocalNode()) {
             node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
 

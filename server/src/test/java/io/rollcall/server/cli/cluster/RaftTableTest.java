@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class RaftStatusTest {
+class RaftTableTest {
     private static List<String> printed(String status) {
         StringWriter out = new StringWriter();
         new RaftTable(NodeReports.raft(status)).print(new PrintWriter(out, true));

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the events that a watcher of a single node receives. */
 @Tag("waiting")
-class WatchTest {
+class WatchResourceTest {
     @AutoClose
     private final LocalNode node = new LocalNode("limits.watchers=60", "limits.watchers-per-address=55");
 
