@@ -144,7 +144,7 @@ class IdentityFilesTest {
         assertThat(((ECPrivateKey) ec).getS()).isEqualTo(new BigInteger(ITS_NUMBER, 16));
 
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2_048);
+        generator.initialize(1_024); // A longer key may take seconds.
         PrivateKey rsa = generator.generateKeyPair().getPrivate();
         // PKCS#8 is PKCS#1 behind a header of 26 bytes.
         byte[] old = Arrays.copyOfRange(rsa.getEncoded(), 26, rsa.getEncoded().length);

@@ -36,12 +36,11 @@ class EncodedInstanceTest {
     void instances_that_differ_only_in_status_or_lease_have_different_hashes() {
         Set<Long> hashes = new HashSet<>();
         int encoded = 0;
-        for (InstanceStatus status : InstanceStatus.values()) {
-            for (int renewal = 1; renewal <= 60; renewal++) {
-                for (int duration = 1; duration <= 200; duration++) {
-                    hashes.add(EncodedInstance.of(instance.withLease(new LeaseTerms(renewal, duration)))
-                            .withStatus(status)
-                            .contentHash());
+        for (int renewal = 1; renewal <= 60; renewal++) {
+            for (int duration = 1; duration <= 200; duration++) {
+                EncodedInstance leased = EncodedInstance.of(instance.withLease(new LeaseTerms(renewal, duration)));
+                for (InstanceStatus status : InstanceStatus.values()) {
+                    hashes.add(leased.withStatus(status).contentHash());
                     encoded++;
                 }
             }
