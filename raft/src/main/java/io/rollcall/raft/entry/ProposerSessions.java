@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * ProposerSessions of the proposers, in the order of their last batch. They are the same on every member, because only the log
+ * The sessions of the proposers, in the order of their last batch. They are the same on every member, because only the log
  * changes them. Guarded by the lock of the {@link EntryTable}.
  */
 final class ProposerSessions {

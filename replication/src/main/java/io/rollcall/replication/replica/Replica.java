@@ -199,7 +199,7 @@ public final class Replica {
      * Registers an instance, or updates its statement. A registration with an older lastDirtyTimestamp only renews the
      * lease: the client's clock was set back, or the request was late.
      *
-     * @throws RegistryFullException if the {@link GrowthLimits} refuses it
+     * @throws RegistryFullException if the {@link GrowthLimits} refuse it
      * @throws io.rollcall.client.model.InvalidInstanceException if the statement is too large for peers
      */
     public RequestOutcome register(RegisteredInstance incoming, RequestOrigin origin) {

@@ -100,7 +100,7 @@ public enum ReplicationCounter {
     FENCED,
     /** A former incarnation of a node was retired. */
     RETIRED,
-    /** An outbox was dropped, so that its peer must pull. */
+    /** An outbox was dropped, so that its peer must pull. The name is a label of a metric. */
     LANE_DROPPED,
     /** A write replaced an older one that was still waiting in an outbox. */
     COALESCED;
