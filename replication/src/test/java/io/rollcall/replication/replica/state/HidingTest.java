@@ -16,6 +16,7 @@ import io.rollcall.replication.wire.OutboxItem.Summary.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Instances of homes that fall silent, and speak again. */
@@ -74,7 +75,8 @@ class HidingTest {
     }
 
     @Test
-    void a_home_with_more_than_are_looked_at_at_once_is_hidden_whole() {
+    @Tag("system")
+    void all_instances_of_a_home_are_hidden_even_if_the_scan_takes_several_ticks() {
         List<RegistryRecord> records = new ArrayList<>();
         for (int i = 1; i <= 45_000; i++) {
             records.add(at(ONE, "i" + i, 20, i));

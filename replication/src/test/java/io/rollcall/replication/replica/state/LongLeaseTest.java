@@ -14,6 +14,7 @@ import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.TestNode;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,7 @@ class LongLeaseTest {
 
     @ParameterizedTest
     @CsvSource({"10000, 10000, 10000", "30, 86400, 86400", "30, 2147483647, 86400"})
+    @Tag("system")
     void a_lease_lasts_as_long_as_asked_up_to_a_day(int interval, int asked, int lasts) {
         node.register(up("a", interval, asked));
 
@@ -125,6 +127,7 @@ class LongLeaseTest {
     }
 
     @Test
+    @Tag("system")
     void a_tombstone_from_a_wrong_clock_does_not_stay_for_ever() {
         node.merge(buried("a", version(PEER, 0, true, Long.MAX_VALUE), TombstoneReason.EVICT, new Dot(PEER, 1)));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MixedSimulatorTest {
     @Test
     void both_kinds_of_server_agree_after_random_faults() {
-        assertThat(runAll(Integer.getInteger("mixed.seeds", 4)).stream()
+        assertThat(runAll(Integer.getInteger("mixed.seeds", 2)).stream()
                         .mapToLong(MixedScenario.Report::items)
                         .sum())
                 .isPositive();

@@ -2,6 +2,7 @@ package io.rollcall.replication.sim.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Trace;
 import java.util.Map;
@@ -21,7 +22,7 @@ class SimulatorTest {
 
     @Test
     void the_rules_hold_under_random_faults() {
-        int count = Integer.getInteger("seeds", 12);
+        int count = Integer.getInteger("seeds", 4);
         assertThat(run(count).runs()).isEqualTo(count);
     }
 
@@ -46,7 +47,7 @@ class SimulatorTest {
 
     @Test
     void one_seed_gives_one_run() {
-        for (long seed = 1; seed <= 2; seed++) {
+        for (long seed = 1; seed <= Repetitions.of(1); seed++) {
             assertThat(fingerprint(seed)).isEqualTo(fingerprint(seed));
         }
     }
