@@ -1,5 +1,6 @@
 package io.rollcall.replication.eureka;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -144,7 +145,7 @@ final class FullComparison {
             EurekaReconciliation.Result result = found.get(key);
             boolean agreed =
                     result == EurekaReconciliation.Result.AGREED || result == EurekaReconciliation.Result.LACKED_HERE;
-            LiveInstance own = agreed ? null : replica.get(key);
+            LiveInstance own = agreed || !Namespace.PUBLIC.contains(key) ? null : replica.get(key);
             if (own != null) {
                 boolean differs = result == EurekaReconciliation.Result.OTHER_HERE;
                 offers.put(key, differs ? TargetState.everythingOf(own) : TargetState.REGISTER);

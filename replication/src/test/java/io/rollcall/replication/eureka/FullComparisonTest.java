@@ -1,5 +1,6 @@
 package io.rollcall.replication.eureka;
 
+import io.rollcall.client.wire.Namespace;
 import static io.rollcall.replication.InstanceFixtures.START;
 import static io.rollcall.replication.InstanceFixtures.claiming;
 import static io.rollcall.replication.InstanceFixtures.key;
@@ -59,6 +60,18 @@ class FullComparisonTest {
 
         assertThat(eureka.items()).hasSize(599).doesNotContain("Register i0").doesNotHaveDuplicates();
         assertThat(eureka.arrived).hasSize(3);
+    }
+
+    @Test
+    void instances_outside_public_are_sent_neither_by_a_comparison_nor_as_a_change() {
+        Namespace dev = new Namespace("dev");
+        rig.register(dev.stored(up("before", 0)));
+        rig.register(up("public", 0));
+        compare();
+        rig.register(dev.stored(up("after", 0)));
+        rig.pass(2_000);
+
+        assertThat(eureka.items()).containsExactly("Register public");
     }
 
     @Test
