@@ -1,7 +1,7 @@
 package io.rollcall.replication.eureka;
 
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.ClientChange;
@@ -119,10 +119,10 @@ public final class EurekaPeers {
     }
 
     private void enqueue(ClientChange change) {
-// Eureka servers have no namespaces.
-if (!Namespace.PUBLIC.contains(change.instance().key())) {
-return;
-}
+        // Eureka servers have no namespaces.
+        if (!Namespace.PUBLIC.contains(change.instance().key())) {
+            return;
+        }
         if (queuedChanges.incrementAndGet() > MAX_QUEUED_CHANGES) {
             queuedChanges.decrementAndGet();
             if (droppedChanges.getAndIncrement() == 0) {

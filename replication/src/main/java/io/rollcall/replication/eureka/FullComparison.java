@@ -1,10 +1,10 @@
 package io.rollcall.replication.eureka;
 
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.state.LiveInstance;

@@ -1,6 +1,5 @@
 package io.rollcall.replication.eureka;
 
-import io.rollcall.client.wire.Namespace;
 import static io.rollcall.replication.InstanceFixtures.START;
 import static io.rollcall.replication.InstanceFixtures.claiming;
 import static io.rollcall.replication.InstanceFixtures.key;
@@ -11,6 +10,7 @@ import static io.rollcall.testkit.Instances.registered;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.RequestOrigin;

@@ -12,9 +12,9 @@ import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Peers;
+import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckSettings;
 import io.rollcall.server.registry.health.CheckState;
-import io.rollcall.server.registry.health.HealthChecks;
 import io.rollcall.server.registry.health.NetworkDialer;
 import io.rollcall.server.registry.health.VerdictStore;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs the health checks of the persistent entries. Starts no thread before the first entry. */
 final class EntryHealthChecks implements PersistentEntries.Follower {
 
-    private final HealthChecks checks;
+    private final CheckScheduler checks;
     private volatile boolean started;
 
     EntryHealthChecks(Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
@@ -54,7 +54,7 @@ final class EntryHealthChecks implements PersistentEntries.Follower {
                 replica.note(key, verdict);
             }
         };
-        checks = new HealthChecks(
+        checks = new CheckScheduler(
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 dialer,

@@ -21,12 +21,12 @@ final class CheckRig {
     final Set<String> ready = new TreeSet<>(Set.of("a"));
 
     /** Creates the health checks of one node. */
-    HealthChecks node(String name, CheckSettings settings) {
-        return new HealthChecks(
+    CheckScheduler node(String name, CheckSettings settings) {
+        return new CheckScheduler(
                 loop, new SplittableRandom(name.hashCode()), dialer.of(name), settings, name, () -> ready, notes);
     }
 
-    HealthChecks node(String name, String rules) {
+    CheckScheduler node(String name, String rules) {
         return node(name, settings(rules, 64));
     }
 
@@ -43,26 +43,26 @@ final class CheckRig {
     }
 
     /** Creates and starts the health checks of node a. */
-    HealthChecks start(String rules) {
-        HealthChecks checks = node("a", rules);
+    CheckScheduler start(String rules) {
+        CheckScheduler checks = node("a", rules);
         checks.start();
         return checks;
     }
 
     /** Creates and starts the health checks of node a, with entry 1. */
-    HealthChecks startWithEntry(String rules) {
-        HealthChecks checks = start(rules);
+    CheckScheduler startWithEntry(String rules) {
+        CheckScheduler checks = start(rules);
         put(checks, entry(1));
         return checks;
     }
 
     /** Adds or updates an entry as the log of persistent entries does. */
-    static void put(HealthChecks checks, Instance instance) {
+    static void put(CheckScheduler checks, Instance instance) {
         checks.entryIs(instance.key(), EurekaJson.statement(instance), () -> instance);
     }
 
     /** Adds entries with these numbers, without the last one. */
-    static void putAll(HealthChecks checks, int from, int end) {
+    static void putAll(CheckScheduler checks, int from, int end) {
         for (int i = from; i < end; i++) {
             put(checks, entry(i));
         }

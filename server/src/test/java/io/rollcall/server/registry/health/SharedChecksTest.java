@@ -21,13 +21,13 @@ class SharedChecksTest {
     private static final int ENTRIES = 100;
 
     private final CheckRig rig = new CheckRig();
-    private final Map<String, HealthChecks> nodes = new TreeMap<>();
+    private final Map<String, CheckScheduler> nodes = new TreeMap<>();
 
     @BeforeEach
     void start() {
         rig.ready.addAll(Set.of("a", "b", "c"));
         for (String name : List.of("a", "b", "c")) {
-            HealthChecks checks = rig.node(name, "*: tcp interval=10s");
+            CheckScheduler checks = rig.node(name, "*: tcp interval=10s");
             putAll(checks, 0, ENTRIES);
             checks.start();
             nodes.put(name, checks);

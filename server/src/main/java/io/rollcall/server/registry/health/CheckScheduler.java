@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * <p>Public methods are thread-safe. All work runs on the loop and never blocks it. When an entry changes, is removed
  * or moves to another node, the number of its dial becomes invalid, and a late result is dropped.
  */
-public final class HealthChecks {
-    private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+public final class CheckScheduler {
+    private static final Logger log = LoggerFactory.getLogger(CheckScheduler.class);
 
     private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
     private static final int TICKS_BETWEEN_SWEEPS = 10;
@@ -87,7 +87,7 @@ public final class HealthChecks {
     private record ScheduledDial(EntryCheck entry, long number) {}
 
     /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */
-    public HealthChecks(
+    public CheckScheduler(
             Loop loop,
             RandomGenerator random,
             Dialer dialer,

@@ -21,18 +21,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checks of one node, in virtual time. */
-class HealthChecksTest {
+class CheckSchedulerTest {
     private static final String ONE = "10.0.0.1:5432";
 
     private final CheckRig rig = new CheckRig();
 
-    private CheckState state(HealthChecks checks, int number) {
+    private CheckState state(CheckScheduler checks, int number) {
         return checks.state(key(number)).orElseThrow();
     }
 
     @Test
     void an_entry_without_a_check_is_not_decoded() {
-        HealthChecks checks = rig.start("WEB-*: tcp");
+        CheckScheduler checks = rig.start("WEB-*: tcp");
         checks.entryIs(key(1), EurekaJson.statement(entry(1)), () -> {
             throw new AssertionError("decoded");
         });
@@ -46,7 +46,7 @@ class HealthChecksTest {
 
     @Test
     void nothing_is_dialled_before_the_start() {
-        HealthChecks checks = rig.node("a", "*: tcp");
+        CheckScheduler checks = rig.node("a", "*: tcp");
         put(checks, entry(1));
         rig.passSeconds(60);
         assertThat(rig.dialer.calls).isEmpty();
@@ -58,7 +58,7 @@ class HealthChecksTest {
 
     @Test
     void the_first_good_result_of_a_new_entry_is_published_at_once() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         rig.passSeconds(5);
         put(checks, entry(1));
         rig.pass(Duration.ofMillis(100));
@@ -117,7 +117,7 @@ class HealthChecksTest {
 
     @Test
     void a_dial_that_this_node_could_not_make_does_not_count() {
-        HealthChecks checks = rig.startWithEntry("DB: tcp unhealthy-after=1");
+        CheckScheduler checks = rig.startWithEntry("DB: tcp unhealthy-after=1");
         rig.passSeconds(1);
         rig.dialer.cannotTry(ONE);
         rig.passSeconds(120);
@@ -145,7 +145,7 @@ class HealthChecksTest {
 
     @Test
     void a_removed_entry_is_not_dialled_and_its_last_result_is_dropped() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         rig.dialer.silence(ONE);
         put(checks, entry(1));
         rig.passSeconds(1);
@@ -161,7 +161,7 @@ class HealthChecksTest {
 
     @Test
     void a_result_from_the_old_port_of_an_entry_is_dropped() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         rig.dialer.silence(ONE);
         put(checks, entry(1));
         rig.passSeconds(1);
@@ -177,7 +177,7 @@ class HealthChecksTest {
 
     @Test
     void a_change_that_does_not_affect_the_check_does_not_restart_it() {
-        HealthChecks checks = rig.startWithEntry("DB: tcp");
+        CheckScheduler checks = rig.startWithEntry("DB: tcp");
         rig.passSeconds(30);
         int dials = rig.dialer.calls.size();
         for (int i = 0; i < 100; i++) {
@@ -191,7 +191,7 @@ class HealthChecksTest {
 
     @Test
     void a_target_that_the_allow_list_refuses_is_not_dialled_and_loses_its_verdict() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         rig.notes.set(key(1), InstanceStatus.DOWN);
         put(checks, entry(1).withMetadata(Map.of("rollcall.registered-from", "10.9.9.9")));
         rig.passSeconds(100);
@@ -213,7 +213,7 @@ class HealthChecksTest {
 
     @Test
     void an_entry_that_is_no_longer_checked_loses_its_verdict() {
-        HealthChecks checks = rig.start("DB: tcp unhealthy-after=1");
+        CheckScheduler checks = rig.start("DB: tcp unhealthy-after=1");
         rig.dialer.unhealthy(ONE);
         put(checks, entry(1));
         rig.passSeconds(1);
@@ -229,7 +229,7 @@ class HealthChecksTest {
 
     @Test
     void invalid_metadata_and_host_names_are_not_dialled_and_the_state_says_why() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         put(checks, entry(1, "rollcall.check.port", "x"));
         Instance named = Instance.of("DB", "db-2", "10.0.0.2", "db.example", entry(2).port());
         put(checks, named);
@@ -244,7 +244,7 @@ class HealthChecksTest {
     @Test
     void disabled_checks_dial_nothing_and_remove_old_verdicts() {
         rig.notes.set(key(1), InstanceStatus.DOWN);
-        HealthChecks checks =
+        CheckScheduler checks =
                 rig.node("a", new CheckSettings(false, CheckRules.parse("*: tcp"), AllowList.parse("registrar"), 64));
         checks.start();
         put(checks, entry(1));
@@ -257,7 +257,7 @@ class HealthChecksTest {
 
     @Test
     void dials_beyond_the_limit_wait_in_order() {
-        HealthChecks checks = rig.node("a", CheckRig.settings("*: tcp", 4));
+        CheckScheduler checks = rig.node("a", CheckRig.settings("*: tcp", 4));
         checks.start();
         rig.dialer.silence("all");
         for (int i = 1; i <= 20; i++) {
@@ -280,7 +280,7 @@ class HealthChecksTest {
 
     @Test
     void an_entry_that_is_removed_while_its_dial_waits_is_skipped() {
-        HealthChecks checks = rig.node("a", CheckRig.settings("*: tcp", 1));
+        CheckScheduler checks = rig.node("a", CheckRig.settings("*: tcp", 1));
         checks.start();
         rig.dialer.silence("all");
         for (int i = 1; i <= 3; i++) {
@@ -298,7 +298,7 @@ class HealthChecksTest {
 
     @Test
     void first_dials_of_many_entries_are_spread_over_an_interval() {
-        HealthChecks checks = rig.node("a", CheckRig.settings("*: tcp interval=10s", 1_000));
+        CheckScheduler checks = rig.node("a", CheckRig.settings("*: tcp interval=10s", 1_000));
         putAll(checks, 0, 5_000);
         checks.start();
         for (int second = 1; second <= 9; second++) {
@@ -316,7 +316,7 @@ class HealthChecksTest {
 
     @Test
     void a_single_new_entry_is_dialled_at_once_after_a_large_batch() {
-        HealthChecks checks = rig.start("*: tcp interval=1h");
+        CheckScheduler checks = rig.start("*: tcp interval=1h");
         putAll(checks, 2, 1_000);
         rig.passSeconds(3_600);
         for (int i = 2_000; i < 3_000; i++) {
@@ -339,7 +339,7 @@ class HealthChecksTest {
 
     @Test
     void a_failure_to_publish_does_not_stop_the_schedule() {
-        HealthChecks checks = rig.start("DB: tcp");
+        CheckScheduler checks = rig.start("DB: tcp");
         rig.notes.failing = true;
         put(checks, entry(1));
         for (int i = 0; i < 60; i++) {
@@ -357,7 +357,7 @@ class HealthChecksTest {
 
     @Test
     void the_state_names_check_target_node_and_findings() {
-        HealthChecks checks = rig.startWithEntry("DB: http path=/health interval=10s unhealthy-after=2");
+        CheckScheduler checks = rig.startWithEntry("DB: http path=/health interval=10s unhealthy-after=2");
         rig.passSeconds(1);
         rig.dialer.unhealthy(ONE);
         rig.passSeconds(60);
@@ -379,7 +379,7 @@ class HealthChecksTest {
 
     @Test
     void an_entry_without_a_check_is_shown_as_unchecked() {
-        HealthChecks checks = rig.startWithEntry("");
+        CheckScheduler checks = rig.startWithEntry("");
         rig.passSeconds(1);
 
         assertThat(state(checks, 1).standing()).isEqualTo(CheckState.Standing.UNCHECKED);
