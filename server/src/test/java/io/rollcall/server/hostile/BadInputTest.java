@@ -3,7 +3,7 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.RawRequest;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadInputTest {
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = new LocalNode();
 
     @BeforeAll
     void start() throws IOException {

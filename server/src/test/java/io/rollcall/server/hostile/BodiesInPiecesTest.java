@@ -1,6 +1,6 @@
 package io.rollcall.server.hostile;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
@@ -22,7 +22,7 @@ class BodiesInPiecesTest {
     private static final RawRequest JSON = BadRequest.post("application/json");
 
     @AutoClose
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = new LocalNode();
 
     @Test
     void chunks_may_be_split_anywhere_even_within_their_line_breaks() throws IOException {

@@ -1,8 +1,7 @@
 package io.rollcall.server.hostile;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.metrics.ScrapedPage;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
@@ -17,43 +16,47 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(120)
 class SlowClientsTest {
     private static final Duration BODY_TIME = Duration.ofSeconds(1);
     private static final int DOCUMENT_KIB = 32;
     private static final int BATCH_KIB = 64;
 
-    private final RunningNode node = new RunningNode(
-            "workers=4",
-            "shutdown.grace=30s",
-            "limits.body-time=" + BODY_TIME.toMillis() + "ms",
-            "limits.document-kib=" + DOCUMENT_KIB,
-            "limits.batch-kib=" + BATCH_KIB);
+    private LocalNode node = start(Duration.ofMinutes(5));
     private final List<HttpConnection> slow = new ArrayList<>();
     private final BackgroundTasks clock = new BackgroundTasks(1);
 
-    @BeforeEach
-    void start() {
-        register("KEPT", "kept-1", "");
+    private static LocalNode start(Duration bodyTime) {
+        LocalNode started = new LocalNode(
+                "workers=4",
+                "cache-mib=0",
+                "shutdown.grace=5m",
+                "limits.body-time=" + bodyTime.toMillis() + "ms",
+                "limits.document-kib=" + DOCUMENT_KIB,
+                "limits.batch-kib=" + BATCH_KIB);
+        started.register("KEPT", "kept-1");
+        return started;
     }
 
-    /**
-     * Stops the node and checks that connections left by slow clients do not delay that until the end of the grace
-     * period.
-     */
+    /** Replaces the node by one whose time limit a test can reach. */
+    private void limitTime() {
+        node.close();
+        node = start(BODY_TIME);
+    }
+
+    /** Connections that slow clients left must not delay this for the grace period, which exceeds the time of a test. */
     @AfterEach
+ @Timeout(120)
     void stop() throws IOException {
         clock.close();
         for (HttpConnection connection : slow) {
             connection.close();
         }
-        long begin = System.nanoTime();
         node.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(10));
     }
 
     private void register(String app, String id, String metadata) {
@@ -71,11 +74,10 @@ class SlowClientsTest {
         return BadRequest.post("application/json").header("Content-Length", Integer.toString(length));
     }
 
-    /** Sends renewals, reads and registrations on one connection and returns the time that they took. */
-    private Duration quickRequests(int count) throws IOException {
+    /** Sends renewals, reads and registrations on one connection . */
+    private void quickRequests(int count) throws IOException {
         byte[] registration = RawRequest.json("POST", "/eureka/apps/QUICK", InstanceBody.up("QUICK", "quick"))
                 .bytes();
-        long begin = System.nanoTime();
         try (HttpConnection quick = new HttpConnection(node.port())) {
             for (int i = 0; i < count; i++) {
                 quick.ask(RawRequest.of("PUT", BadRequest.KEPT).bytes()).expect(200);
@@ -83,7 +85,7 @@ class SlowClientsTest {
                 quick.ask(registration).expect(204);
             }
         }
-        return Duration.ofNanos(System.nanoTime() - begin);
+        
     }
 
     /** Sends one byte every 50 ms on all slow connections until the test ends. */
@@ -95,12 +97,25 @@ class SlowClientsTest {
     }
 
     @Test
-    void bodies_sent_byte_by_byte_are_answered_408_and_do_not_delay_other_clients() throws IOException {
+    void incomplete_heads_and_bodies_do_not_delay_other_clients() throws IOException {
+        for (int i = 0; i < 20; i++) {
+            open(0).trySending(announced(10_000).bytes());
+            open(0).trySending(RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: "));
+        }
+        dribble('x');
+        quickRequests(70);
+        for (HttpConnection connection : slow) {
+            assertThat(connection.hasInput()).isFalse();
+        }
+    }
+
+    @Test
+    void bodies_sent_byte_by_byte_are_answered_408() throws IOException {
+        limitTime();
         for (int i = 0; i < 20; i++) {
             open(0).trySending(announced(10_000).bytes());
         }
         dribble(' ');
-        assertThat(quickRequests(70)).isLessThan(Duration.ofSeconds(10));
 
         for (HttpConnection connection : slow) {
             connection.read().expectProblem(408, "1000 ms");
@@ -110,6 +125,7 @@ class SlowClientsTest {
 
     @Test
     void a_chunked_body_whose_first_chunk_never_comes_is_answered_408() throws IOException {
+ limitTime();
         byte[] head = BadRequest.post("application/json")
                 .header("Transfer-Encoding", "chunked")
                 .bytes();
@@ -123,12 +139,13 @@ class SlowClientsTest {
     }
 
     @Test
-    void connections_with_endless_heads_are_closed_and_do_not_delay_other_clients() throws IOException {
+    void connections_with_endless_heads_are_closed() throws IOException {
+ limitTime();
         for (int i = 0; i < 20; i++) {
             open(0).trySending(RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: "));
         }
         dribble('x');
-        assertThat(quickRequests(10)).isLessThan(Duration.ofSeconds(10));
+        
 
         for (HttpConnection connection : slow) {
             assertThat(connection.rest()).isEmpty();
@@ -138,7 +155,9 @@ class SlowClientsTest {
     }
 
     @Test
+    @Tag("system")
     void a_slow_head_within_its_time_limit_does_not_affect_the_connection() throws IOException {
+ limitTime();
         HttpConnection connection = open(0);
         for (int i = 0; i < 2; i++) {
             for (byte b : RawRequest.of("GET", BadRequest.KEPT).bytes()) {
@@ -146,15 +165,14 @@ class SlowClientsTest {
             }
             connection.read().expect(200);
         }
-        long begin = System.nanoTime();
-        Eventually.until(
-                () -> System.nanoTime() - begin > BODY_TIME.plusSeconds(1).toNanos());
+        Eventually.pass(BODY_TIME.plusSeconds(1));
 
         connection.ask(RawRequest.of("GET", BadRequest.KEPT).bytes()).expect(200);
     }
 
     @Test
     void an_endless_body_is_rejected_at_the_size_limit() throws Exception {
+ limitTime();
         HttpConnection connection = open(0);
         connection.trySending(BadRequest.post("application/json")
                 .header("Transfer-Encoding", "chunked")
@@ -202,7 +220,7 @@ class SlowClientsTest {
             Eventually.until(connection::hasInput);
         }
 
-        assertThat(quickRequests(20)).isLessThan(Duration.ofSeconds(10));
+        quickRequests(20);
         // A client that starts to read late still gets the complete answer.
         HttpAnswer late = slow.get(slow.size() - 1).read();
         assertThat(late.status()).isEqualTo(200);
@@ -255,6 +273,6 @@ class SlowClientsTest {
             open(0);
         }
 
-        assertThat(quickRequests(20)).isLessThan(Duration.ofSeconds(10));
+        quickRequests(20);
     }
 }

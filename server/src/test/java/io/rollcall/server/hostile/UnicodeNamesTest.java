@@ -2,7 +2,7 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.net.URLEncoder;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class UnicodeNamesTest {
     private final Locale before = Locale.getDefault();
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = new LocalNode();
 
     @AfterEach
     void stop() {

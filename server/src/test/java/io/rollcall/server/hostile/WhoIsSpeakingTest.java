@@ -2,7 +2,7 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.RawRequest;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -18,23 +18,23 @@ class WhoIsSpeakingTest {
     private static final String OLDER = BadRequest.KEPT + "?lastDirtyTimestamp=5";
 
     @AutoClose
-    private final RunningNode development = new RunningNode();
+    private final LocalNode development = new LocalNode();
 
     @AutoClose
-    private final RunningNode open = new RunningNode("bind=0.0.0.0", "insecure=true");
+    private final LocalNode open = new LocalNode("bind=0.0.0.0", "insecure=true");
 
-    private static String all(RunningNode node) {
+    private static String all(LocalNode node) {
         return node.getJson("/eureka/apps").text();
     }
 
     /** Returns how many requests of Eureka servers the node has refused. */
-    private static long refused(RunningNode node) {
+    private static long refused(LocalNode node) {
         return node.node.registry().eurekaPeers().totals().refused();
     }
 
     @BeforeEach
     void start() {
-        for (RunningNode node : List.of(development, open)) {
+        for (LocalNode node : List.of(development, open)) {
             BadRequest.register("kept-1").sendTo(node).expect(204);
         }
     }
@@ -55,7 +55,7 @@ class WhoIsSpeakingTest {
     @ParameterizedTest
     @ValueSource(strings = {"TRUE", "True", "1", "yes", "false", "", "true, true", "true;q=1", "\"true\""})
     void any_header_value_except_true_marks_a_client(String value) {
-        for (RunningNode node : List.of(development, open)) {
+        for (LocalNode node : List.of(development, open)) {
             for (String header : List.of(EUREKA, "X-Replication")) {
                 RawRequest.of("PUT", OLDER).header(header, value).sendTo(node).expect(200);
             }

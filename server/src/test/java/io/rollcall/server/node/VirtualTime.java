@@ -2,6 +2,8 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.replication.peer.PeerTransport;
+import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,6 +154,14 @@ public final class VirtualTime implements InstantSource {
                 throw new AssertionError("the nodes do not become idle");
             }
         }
+    }
+
+    /** Returns a transport whose requests stop the clock until the sender has the answer. */
+    public PeerTransport waitingFor(PeerTransport transport) {
+        return (to, kind, request, whenDone) -> {
+            Runnable release = hold(to.address() + PeerHeaders.BASE + kind.path());
+            transport.send(to, kind, request, whenDone.andThen(answer -> release.run()));
+        };
     }
 
     /** Stops the clock for a request, until the returned task runs. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.server.conformance.kit.Item.Action;
-import io.rollcall.testkit.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +26,7 @@ class ItemAnswersTest extends KitFixture {
     }
 
     private void awaitNote(String note) {
-        Eventually.until(
+        peer.await(
                 "the target's copy says " + note, () -> target.note(shop).equals(note));
     }
 
@@ -77,7 +76,7 @@ class ItemAnswersTest extends KitFixture {
 
         renewedWithConflict(overridden);
 
-        Eventually.until(() -> target.field(shop, "overriddenStatus").equals("OUT_OF_SERVICE"));
+        peer.await("the override arrives", () -> target.field(shop, "overriddenStatus").equals("OUT_OF_SERVICE"));
         assertThat(target.field(shop, "status")).isEqualTo("OUT_OF_SERVICE");
     }
 

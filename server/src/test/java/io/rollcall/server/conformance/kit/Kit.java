@@ -1,8 +1,10 @@
 package io.rollcall.server.conformance.kit;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -17,19 +19,21 @@ final class Kit implements AutoCloseable {
 
     private final OldPeer peer;
     private final RegistryUnderTest target;
-    private final @Nullable RunningNode own;
+    private final @Nullable LocalNode own;
     private final KitTable table;
     private @Nullable Boolean sends;
 
     Kit() {
         String url = System.getProperty("target", "");
         if (url.isBlank()) {
-            peer = new OldPeer(0);
-            // A shorter delay than in production makes the tests faster.
-            own = new RunningNode("eureka-peers=" + peer.url(), "eureka-peers-delay=100ms");
+            // Samples carry the real time of day.
+            VirtualTime time = new VirtualTime(Instant.now());
+            peer = new OldPeer(0, time);
+            own = LocalNode.with("eureka-peers=" + peer.url(), "limits.instances=100000").on(time).start();
+            time.passUntil(own.node::mayBeRead);
             target = new RegistryUnderTest(URI.create(own.serviceUrl()));
         } else {
-            peer = new OldPeer(Integer.getInteger("kit.port", 18762));
+            peer = new OldPeer(Integer.getInteger("kit.port", 18762), null);
             own = null;
             target = new RegistryUnderTest(URI.create(url));
         }
@@ -65,6 +69,9 @@ final class Kit implements AutoCloseable {
     }
 
     private boolean receivesRegistration() {
+ if (own != null) {
+ return true;
+ }
         Sample probe = Sample.up();
         target.register(probe);
         try {

@@ -1,5 +1,4 @@
 package io.rollcall.server.conformance.kit;
-
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -19,12 +18,14 @@ import com.github.tomakehurst.wiremock.extension.ResponseDefinitionTransformerV2
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import io.rollcall.server.conformance.kit.Item.Action;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,13 @@ import org.jspecify.annotations.Nullable;
 final class OldPeer implements AutoCloseable {
     private static final String NO_APPLICATIONS =
             "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Longer than the timeout of any sender. */
+ private static final int TOO_LONG_MILLIS = 8_000;
+
+ private static final ObjectMapper JSON = new ObjectMapper();
 
     private final int port;
+ private final @Nullable VirtualTime time;
     private final List<Batch> batches = new CopyOnWriteArrayList<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Map<String, ItemAnswer> nextAnswers = new ConcurrentHashMap<>();
@@ -46,8 +51,14 @@ final class OldPeer implements AutoCloseable {
     /** The answer to an item, with the instance of a 409. */
     private record ItemAnswer(int status, @Nullable ObjectNode entity) {}
 
-    /** @param port port to listen on; 0 selects a free one, which stays the same after a restart */
-    OldPeer(int port) {
+    /**
+     * Starts the server.
+     *
+     * @param port port to listen on; 0 selects a free one, which stays the same after a restart
+     * @param time the clock of the target; null if it runs in real time
+     */
+    OldPeer(int port, @Nullable VirtualTime time) {
+        this.time = time;
         this.server = started(port);
         this.port = server.port();
     }
@@ -76,6 +87,9 @@ final class OldPeer implements AutoCloseable {
 
     /** Restores the default answers and forgets all instances and batches. */
     void startsAnew() {
+ if (time != null) {
+ time.expectNoAnswer(url -> false);
+ }
         recovers();
         nextAnswers.clear();
         held.clear();
@@ -85,6 +99,14 @@ final class OldPeer implements AutoCloseable {
     /** Answers every batch with {@code answer}, without applying its items, until {@link #recovers} is called. */
     void answersBatchesWith(ResponseDefinitionBuilder answer) {
         insteadOfResults = answer.build();
+    }
+
+    /** Answers no batch in time, until {@link #recovers} is called. */
+    void fallsSilent() {
+        answersBatchesWith(aResponse().withFixedDelay(TOO_LONG_MILLIS));
+        if (time != null) {
+            time.expectNoAnswer(url -> insteadOfResults != null);
+        }
     }
 
     void recovers() {
@@ -140,28 +162,37 @@ final class OldPeer implements AutoCloseable {
         }
     }
 
+    /** Lets the target's time pass until the condition holds. */
+    void await(String what, BooleanSupplier condition) {
+        if (time == null) {
+            Eventually.until(what, condition::getAsBoolean);
+        } else {
+            time.passUntil(what, condition);
+        }
+    }
+
     void awaitHeld(Sample sample) {
-        Eventually.until("the peer holds " + sample.id(), () -> holds(sample));
+        await("the peer holds " + sample.id(), () -> holds(sample));
     }
 
     void awaitHeld(List<Sample> fleet) {
-        Eventually.until("the peer holds all of a fleet", () -> fleet.stream().allMatch(this::holds));
+        await("the peer holds all of a fleet", () -> fleet.stream().allMatch(this::holds));
     }
 
     void awaitGone(Sample sample) {
-        Eventually.until("the peer no longer holds " + sample.id(), () -> !holds(sample));
+        await("the peer no longer holds " + sample.id(), () -> !holds(sample));
     }
 
     /** Waits until at least {@code atLeast} batches with an item about this instance have arrived. */
     void awaitAttempts(Sample sample, int atLeast) {
-        Eventually.until(
+        await(
                 atLeast + " batches with " + sample.id(),
                 () -> batches.stream().filter(batch -> batch.has(sample)).count() >= atLeast);
     }
 
     /** Waits until the last item about this instance has this action. */
     Item awaitLast(Action action, Sample sample) {
-        Eventually.until(action + " of " + sample.id(), () -> {
+        await(action + " of " + sample.id(), () -> {
             List<Action> actions = actions(sample);
             return !actions.isEmpty() && actions.get(actions.size() - 1) == action;
         });
@@ -171,7 +202,12 @@ final class OldPeer implements AutoCloseable {
 
     /** Waits until the items about this instance have exactly these actions, in this order. */
     void awaitActions(Sample sample, Action... actions) {
-        Eventually.asserted(() -> assertThat(actions(sample)).containsExactly(actions));
+        Runnable assertion = () -> assertThat(actions(sample)).containsExactly(actions);
+        if (time == null) {
+            Eventually.asserted(assertion::run);
+        } else {
+            time.passUntilAsserted(assertion);
+        }
     }
 
     /** Waits until the target has sent all changes so far, by waiting for a new change. */

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.server.conformance.kit.Item.Action;
-import io.rollcall.testkit.Eventually;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,8 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how the target continues after each possible answer to a whole batch. */
 @ConformanceKit(value = "4. What becomes of a batch, by its answer", sending = true)
 class PeerOutcomesTest extends KitFixture {
-    /** Longer than the timeout of any sender. */
-    private static final int TOO_LONG_MILLIS = 8_000;
+    
 
     @Test
     void what_was_acknowledged_is_not_sent_again() {
@@ -36,9 +33,12 @@ class PeerOutcomesTest extends KitFixture {
     }
 
     @Test
-    @Tag("waiting")
     void at_no_answer_in_time_the_batch_is_sent_again() {
-        assertSentAgain(aResponse().withFixedDelay(TOO_LONG_MILLIS), 1);
+        peer.fallsSilent();
+ target.register(shop);
+ peer.awaitAttempts(shop, 1);
+ peer.recovers();
+ peer.awaitHeld(shop);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -70,7 +70,7 @@ class PeerOutcomesTest extends KitFixture {
         target.register(shop);
         peer.awaitAttempts(brief, 1);
 
-        Eventually.until("a batch with the one and without the other", () -> peer.batches().stream()
+        peer.await("a batch with the one and without the other", () -> peer.batches().stream()
                 .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
 
         peer.recovers();
@@ -84,7 +84,7 @@ class PeerOutcomesTest extends KitFixture {
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(brief);
         target.register(shop);
-        Eventually.until(() -> peer.batches().stream().anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
+        peer.await("the other is given up", () -> peer.batches().stream().anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
         peer.recovers();
         peer.awaitHeld(shop);
 

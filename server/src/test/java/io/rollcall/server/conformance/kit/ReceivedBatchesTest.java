@@ -1,4 +1,5 @@
 package io.rollcall.server.conformance.kit;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -274,6 +275,7 @@ class ReceivedBatchesTest extends KitFixture {
     }
 
     @Test
+    @Tag("system")
     void the_most_that_an_old_server_sends_is_answered_within_200_ms() {
         List<Sample> fleet = Stream.generate(Sample::up).limit(250).toList();
         List<Item> registrations = fleet.stream().map(Item::register).toList();

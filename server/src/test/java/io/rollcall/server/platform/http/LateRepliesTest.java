@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests in the fast lane that are answered only after their command is committed. */
-@Tag("waiting")
 class LateRepliesTest {
     private static final String APP = "/eureka/apps/DB";
 
@@ -108,6 +107,7 @@ class LateRepliesTest {
     }
 
     @Test
+    @Tag("system")
     void a_node_waits_for_late_answers_before_it_stops() throws IOException {
         CompletableFuture<Void> committed = node.store.holdAnswers();
         try (HttpConnection connection = new HttpConnection(node.port())) {

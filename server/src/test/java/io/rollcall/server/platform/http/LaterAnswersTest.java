@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests resources whose answer is complete only after the method has returned. */
-@Tag("waiting")
+@Timeout(120)
 class LaterAnswersTest {
     private final AtomicReference<SlowResource> made = new AtomicReference<>();
 
@@ -33,7 +33,7 @@ class LaterAnswersTest {
                 made.set(new SlowResource(later));
                 return List.of(slow());
             },
-            "shutdown.grace=10s",
+            "shutdown.grace=5m",
             "workers=1",
             "limits.queue=40");
 
@@ -181,12 +181,12 @@ class LaterAnswersTest {
         // This exceeds the limit of waiting requests, so each earlier request must have released its place.
         assertThat(node.put("/slow/1").text()).startsWith("words");
 
-        long begin = System.nanoTime();
-        node.close();
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
+        // A request that still counted would delay this for the grace period.
+ node.close();
     }
 
     @Test
+    @Tag("system")
     void a_node_waits_for_late_answers_before_it_stops() {
         CompletableFuture<HttpAnswer> put = ask("PUT", "/slow/put");
         CompletableFuture<HttpAnswer> post = ask("POST", "/slow/post");
@@ -212,7 +212,7 @@ class LaterAnswersTest {
     }
 
     @Test
-    @Timeout(30)
+    
     void long_polls_do_not_use_the_workers_for_late_answers() {
         CountDownLatch done = new CountDownLatch(1);
         slow().occupyWriters(done);

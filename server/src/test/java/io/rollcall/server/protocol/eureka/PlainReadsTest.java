@@ -3,11 +3,10 @@ package io.rollcall.server.protocol.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
-import io.rollcall.testkit.InstanceBody;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ class PlainReadsTest {
     private static final int INSTANCES = 1_000;
 
     @AutoClose
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = new LocalNode("cache-mib=0");
 
     /** Connections whose clients read late. */
     private final List<HttpConnection> slow = new ArrayList<>();
@@ -53,8 +52,7 @@ class PlainReadsTest {
                     .longs(500)
                     .mapToObj(Long::toHexString)
                     .collect(Collectors.joining());
-            InstanceBody body = InstanceBody.up("A", "i-" + i).with("metadata", Map.of("notes", notes));
-            node.post("/eureka/apps/A", body).expect(204);
+            node.register(LocalNode.instance("A", "i-" + i).withMetadata(Map.of("notes", notes)));
         }
     }
 
@@ -72,7 +70,6 @@ class PlainReadsTest {
     }
 
     @Test
-    @Tag("waiting")
     void slow_clients_delay_no_other_client_and_get_their_complete_answer() throws IOException {
         byte[] expected = node.get("/eureka/apps", "Accept", "application/json", "Accept-Encoding", "gzip")
                 .body();
@@ -106,7 +103,7 @@ class PlainReadsTest {
     }
 
     @Test
-    @Tag("waiting")
+    @Tag("system")
     void with_too_many_unread_answers_large_ones_are_refused_until_slow_clients_are_disconnected() throws IOException {
         String refusal = "";
         for (int i = 0; i < 100 && refusal.isEmpty(); i++) {

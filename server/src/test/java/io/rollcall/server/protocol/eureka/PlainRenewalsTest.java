@@ -1,4 +1,5 @@
 package io.rollcall.server.protocol.eureka;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -255,6 +256,7 @@ class PlainRenewalsTest extends FastPathContract {
 
     /** Otherwise the node would keep an unlimited number of answers in memory. */
     @Test
+    @Tag("system")
     void the_node_stops_reading_from_a_client_that_reads_no_answers() throws IOException {
         ByteBuffer many = ByteBuffer.wrap(PLAIN.repeat(1_000).getBytes(StandardCharsets.US_ASCII));
         try (SocketChannel client = SocketChannel.open()) {

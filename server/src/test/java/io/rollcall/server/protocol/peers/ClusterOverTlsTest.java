@@ -1,9 +1,8 @@
 package io.rollcall.server.protocol.peers;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
-import io.rollcall.testkit.Eventually;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
@@ -13,17 +12,23 @@ import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that call each other with https. */
 class ClusterOverTlsTest {
+
+    /** Starts now, because the certificates are valid now. */
+    private final VirtualTime time = new VirtualTime(Instant.now());
+
     private final Path folder;
     private final TestAuthority authority;
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<LocalNode> nodes = new ArrayList<>();
 
     ClusterOverTlsTest(@TempDir Path folder) {
         this.folder = folder;
@@ -41,21 +46,22 @@ class ClusterOverTlsTest {
         String peers = ports.stream().map(port -> peer + port).collect(Collectors.joining(","));
         List<HttpTarget> targets = new ArrayList<>();
         for (int port : ports) {
-            nodes.add(new RunningNode(
+            nodes.add(LocalNode.with(
                     "port=" + port,
                     "name=n" + port,
                     "peers=" + peers,
                     "cluster-secret-file=" + secret,
                     "tls.key-file=" + identity.key(),
                     "tls.certificates-file=" + identity.certificate(),
-                    "tls.trusted-file=" + trusted));
+                    "tls.trusted-file=" + trusted).on(time).start());
             targets.add(authority.at(port));
         }
         return targets;
     }
 
-    private void stop() {
-        nodes.forEach(RunningNode::close);
+    @AfterEach
+ void stop() {
+        nodes.forEach(LocalNode::close);
     }
 
     @Test
@@ -63,13 +69,13 @@ class ClusterOverTlsTest {
         TestIdentity identity = authority.issue("nodes");
         List<HttpTarget> targets = start(identity, authority.certificate());
         for (HttpTarget target : targets) {
-            Eventually.until(
+            time.passUntil(
                     "the mesh is whole",
                     () -> target.json("/api/v1/cluster").at("/mesh/whole").asBoolean());
         }
         targets.get(0).post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
         for (HttpTarget target : targets) {
-            Eventually.until(
+            time.passUntil(
                     "the write arrives",
                     () -> target.get("/eureka/apps/SHOP/s-1").status() == 200);
             // The two nodes that are not its home forward the renewal.
@@ -81,15 +87,14 @@ class ClusterOverTlsTest {
         Files.copy(next.key(), identity.key(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(next.certificate(), identity.certificate(), StandardCopyOption.REPLACE_EXISTING);
         for (HttpTarget target : targets) {
-            Eventually.until("the new certificate is in use", () -> target.json("/api/v1/cluster")
+            time.passUntil("the new certificate is in use", () -> target.json("/api/v1/cluster")
                     .at("/tls/names")
                     .toString()
                     .equals("[\"127.0.0.1\"]"));
             assertThat(target.json("/api/v1/cluster").at("/mesh/whole").asBoolean())
                     .isTrue();
         }
-        stop();
-    }
+        }
 
     @Test
     void the_certificate_of_a_peer_found_by_a_dns_name_needs_that_name_but_no_address() throws Exception {
@@ -97,26 +102,24 @@ class ClusterOverTlsTest {
 
         nodes.get(0).register(Instances.registered(Instances.up("SHOP", "s-1")));
 
-        Eventually.until("the write arrives", () -> nodes.get(1).find("SHOP", "s-1") != null);
-        stop();
-    }
+        time.passUntil("the write arrives", () -> nodes.get(1).find("SHOP", "s-1") != null);
+        }
 
     @Test
     void a_peer_with_a_certificate_of_a_foreign_authority_is_refused_with_the_cause() throws Exception {
         TestAuthority foreign = TestAuthority.create(folder, "foreign");
         List<HttpTarget> targets = start(authority.issue("nodes"), foreign.certificate());
-        Eventually.until("the cause", () -> targets.get(0)
+        time.passUntil("the cause", () -> targets.get(0)
                 .json("/api/v1/cluster")
                 .path("mesh")
                 .toString()
                 .contains("no CA that is trusted here has signed its certificate"));
-        Eventually.until(
+        time.passUntil(
                 "the failed handshakes are counted",
                 () -> targets.get(0)
                                 .json("/api/v1/cluster")
                                 .at("/counters/tlsHandshakesFailed")
                                 .asInt()
                         > 0);
-        stop();
-    }
+        }
 }

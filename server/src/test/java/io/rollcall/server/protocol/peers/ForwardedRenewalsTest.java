@@ -17,7 +17,6 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client renews at node n, whose forwarded renewal gets each possible answer from the instance's home. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("waiting")
 class ForwardedRenewalsTest {
     private static final String FORWARD = PeerHeaders.BASE + "forward";
 
@@ -56,7 +53,7 @@ class ForwardedRenewalsTest {
 
     @BeforeEach
     void settle() {
-        nodes.mock.resetMappings();
+        nodes.behave();
         nodes.signing.messages.clear();
         nodes.settle();
         before = nodes.counters();
@@ -79,12 +76,9 @@ class ForwardedRenewalsTest {
         }
     }
 
-    /**
-     * Waits until node n reports the failed request. Its report is up to a second old, and would otherwise show the next
-     * test a link as up that is down.
-     */
+    /** Waits until node n reports the failed request, which must not count for the next test. */
     private void awaitFailure() {
-        Eventually.until("the request has failed", () -> nodes.failures(PeerRequest.Kind.FORWARD) > failuresBefore);
+        nodes.time.passUntil("the request has failed", () -> nodes.failures(PeerRequest.Kind.FORWARD) > failuresBefore);
     }
 
     private void answers(ResponseDefinitionBuilder answer) {
@@ -96,9 +90,9 @@ class ForwardedRenewalsTest {
     }
 
     private void assertTakenOver(String taken, String said) {
-        Eventually.until("node n is the home of " + taken, () -> nodes.isHome(nodes.node, taken));
+        nodes.time.passUntil("node n is the home of " + taken, () -> nodes.isHome(nodes.node, taken));
         assertThat(OddCluster.said(nodes.node.find("SHOP", taken))).isEqualTo(said);
-        Eventually.until(
+        nodes.time.passUntil(
                 "everybody knows",
                 () -> nodes.oddRecord(taken).version().home().name().equals("n"));
         nodes.awaitSaid(nodes.healthy, taken, said);
@@ -111,7 +105,7 @@ class ForwardedRenewalsTest {
 
         nodes.renewAtNode(id);
 
-        Eventually.until(() -> counted("forward.renewed") == 1);
+        nodes.time.passUntil(() -> counted("forward.renewed") == 1);
         assertThat(nodes.isHome(nodes.node, id)).isFalse();
         assertThat(nodes.signing.messages)
                 .filteredOn(message -> message.kind() == PeerRequest.Kind.FORWARD)
@@ -231,7 +225,7 @@ class ForwardedRenewalsTest {
     @EnumSource(Misbehaviour.class)
     void the_receiving_node_takes_the_instance_over_if_the_home_cannot_answer(Misbehaviour misbehaviour) {
         nodes.registerAtOdd(id);
-        answers(misbehaviour.answer());
+        nodes.misbehave(FORWARD, misbehaviour);
 
         nodes.renewAtNode(id);
         nodes.assertHealthyStaysFast();

@@ -15,11 +15,11 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.registry.health.OddServer;
+import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +71,16 @@ class MisbehavingPeersTest {
 
     private CompletableFuture<PeerReply> begin() {
         return sender.begin(there(), PeerRequest.Kind.BATCH, bytes("hi"));
+    }
+
+    /** Lets the time of a request run out once it has reached the peer. */
+    private void assertTimesOut(CompletableFuture<PeerReply> reply) {
+        Eventually.until(() -> !peer.messages.isEmpty());
+        assertThat(sender.send(healthy.port(), "hi")).isInstanceOf(PeerReply.Answered.class);
+        sender.time.pass(Duration.ofMillis(1_999));
+        assertThat(reply).isNotDone();
+        sender.time.pass(Duration.ofMillis(1));
+        Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
     }
 
     private void assertFailed(String... words) {
@@ -137,19 +147,16 @@ class MisbehavingPeersTest {
 
     @Test
     void a_missing_answer_times_out_and_delays_no_other_peer() {
-        answers(aResponse().withFixedDelay(30_000).withBody("yes"));
+        answers(aResponse().withFixedDelay(120_000).withBody("yes"));
 
-        CompletableFuture<PeerReply> missing = begin();
-        assertThat(sender.send(healthy.port(), "hi")).isInstanceOf(PeerReply.Answered.class);
-        assertThat(missing).isNotDone();
-        Sender.assertFailed(Sender.await(missing), "no whole answer within 2000 ms");
+        assertTimesOut(begin());
     }
 
     @Test
     void a_slow_answer_times_out_even_without_a_long_pause() {
-        answers(aResponse().withChunkedDribbleDelay(60, 30_000).withBody("yes".repeat(100)));
+        answers(aResponse().withChunkedDribbleDelay(60, 120_000).withBody("yes".repeat(100)));
 
-        assertFailed("no whole answer within 2000 ms");
+        assertTimesOut(begin());
     }
 
     @Test
@@ -248,9 +255,8 @@ class MisbehavingPeersTest {
         }
         replies.forEach(Sender::await);
 
-        Awaitility.await()
-                .during(Duration.ofMillis(500))
-                .atMost(Duration.ofSeconds(5))
-                .until(() -> sender.told.get() == 20);
+        // Each timeout is due now.
+ sender.time.pass(Duration.ofMinutes(1));
+ assertThat(sender.told).hasValue(20);
     }
 }

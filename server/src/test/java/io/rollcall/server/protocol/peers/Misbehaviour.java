@@ -22,7 +22,12 @@ enum Misbehaviour {
     GARBAGE,
     UNSIGNED;
 
-    ResponseDefinitionBuilder answer() {
+    /** Whether only a timeout ends the request. */
+ boolean takesLong() {
+ return this == SILENT || this == DRIPPING || this == OVER_LONG;
+ }
+
+ ResponseDefinitionBuilder answer() {
         return switch (this) {
             case STATUS_500 -> aResponse().withStatus(500);
             case BUSY -> aResponse().withStatus(503).withHeader("Retry-After", "1");

@@ -1,7 +1,5 @@
 package io.rollcall.server.protocol.peers;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.post;
-import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static io.rollcall.server.protocol.peers.OddCluster.DIRTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -18,7 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Node n sends its writes to a peer that fails to accept them for a while. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("waiting")
 class NativeLaneTest {
     private static final String BATCH = PeerHeaders.BASE + "batch";
 
@@ -55,7 +50,7 @@ class NativeLaneTest {
 
     @BeforeEach
     void settle() {
-        nodes.mock.resetMappings();
+        nodes.behave();
         nodes.settle();
     }
 
@@ -72,7 +67,7 @@ class NativeLaneTest {
     @EnumSource(Misbehaviour.class)
     void no_write_is_lost_the_queue_is_bounded_and_the_healthy_peer_stays_fast(Misbehaviour misbehaviour) {
         String id = misbehaviour.name().toLowerCase(Locale.ROOT);
-        nodes.mock.stubFor(post(urlEqualTo(BATCH)).willReturn(misbehaviour.answer()));
+        nodes.misbehave(BATCH, misbehaviour);
         long failuresBefore = nodes.failures(PeerRequest.Kind.BATCH);
         for (int i = 0; i < 500; i++) {
             nodes.registerAtNode(id, DIRTY + i, "write " + i);
@@ -84,16 +79,16 @@ class NativeLaneTest {
         nodes.awaitSaid(nodes.healthy, id, "write 499");
         nodes.awaitSaid(nodes.healthy, id + "-19", "first");
 
-        Eventually.until(() -> nodes.failures(PeerRequest.Kind.BATCH) > failuresBefore);
+        nodes.time.passUntil(() -> nodes.failures(PeerRequest.Kind.BATCH) > failuresBefore);
         JsonNode link = nodes.oddLink();
         assertThat(link.path("queued").asInt()).as("%s", link).isLessThan(100);
 
-        nodes.mock.resetMappings();
-        Eventually.until(
+        nodes.behave();
+        nodes.time.passUntil(
                 "the odd node has all",
                 () -> nodes.odd.size() == nodes.node.node.registry().size()
                         && "write 499".equals(OddCluster.said(nodes.odd.get(OddCluster.key(id)))));
-        Eventually.until(
+        nodes.time.passUntil(
                 "and nothing waits any more",
                 () -> nodes.oddLink().path("queued").asInt() == 0);
         assertThat(nodes.counters().getOrDefault("digest.repair", 0L)).isZero();
@@ -108,12 +103,11 @@ class NativeLaneTest {
         nodes.awaitSaid(nodes.healthy, "idle-999", "first");
         nodes.settle();
         nodes.bytesOfThePair();
-        long before = System.nanoTime();
-        Eventually.pass(Duration.ofSeconds(10));
+        nodes.time.pass(Duration.ofSeconds(10));
 
         long bytes = nodes.bytesOfThePair();
-        double seconds = (System.nanoTime() - before) / 1e9;
-        assertThat(bytes / seconds).as("bytes a second, HTTP headers included").isBetween(500.0, 4_000.0);
+        
+        assertThat(bytes / 10.0).as("bytes a second, HTTP headers included").isBetween(500.0, 4_000.0);
     }
 
     @Test
@@ -128,7 +122,7 @@ class NativeLaneTest {
         nodes.odd.cancel(OddCluster.key("twice-0"), RequestOrigin.CLIENT);
         nodes.awaitSaid(nodes.node, "twice-19", "second");
         nodes.awaitSaid(nodes.healthy, "twice-19", "second");
-        Eventually.until(() -> nodes.node.node.registry().size() == size + 19);
+        nodes.time.passUntil(() -> nodes.node.node.registry().size() == size + 19);
 
         twice.set(false);
         assertThat(secondCopies.get()).isPositive();

@@ -1,11 +1,10 @@
 package io.rollcall.server.protocol.peers;
-
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
-import io.rollcall.client.loop.ThreadLoop;
+import com.github.tomakehurst.wiremock.client.WireMock;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
@@ -26,20 +25,16 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.process.Wiretap;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -59,24 +54,24 @@ public final class OddCluster implements AutoCloseable {
     private final Wiretap toNode = new Wiretap(0);
     private final Wiretap toHealthy = new Wiretap(0);
     private final Wiretap fromOdd = new Wiretap(0);
-    private final ThreadLoop loop = new ThreadLoop("odd");
+    public final VirtualTime time = new VirtualTime();
+ private final VirtualTime.VirtualLoop loop = time.loop("odd");
     private final ExecutorService io = Executors.newFixedThreadPool(2);
     private final PeerReplicator oddReplicator;
     public final Replica odd;
     public final SigningPeer signing;
     public final WireMockServer mock;
-    public final RunningNode node;
-    public final RunningNode healthy;
+    public final LocalNode node;
+    public final LocalNode healthy;
 
     /** @param sending wraps the odd node's transport */
     public OddCluster(Path folder, UnaryOperator<PeerTransport> sending) throws IOException {
         Path secretFile = Files.writeString(folder.resolve("secret"), Sender.SECRET + "\n");
         ClusterSecret secret = ClusterSecret.of(Sender.SECRET);
         odd = new Replica(
-                new NodeId("odd", System.currentTimeMillis()),
+                new NodeId("odd", time.millis()),
                 ReplicaSettings.DEFAULT,
-                InstantSource.system(),
-                System::nanoTime,
+                time, time::nanos,
                 new DigestKey(3, 4),
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
@@ -88,7 +83,7 @@ public final class OddCluster implements AutoCloseable {
                 HttpPeerTransport.MAX_ANSWER_BYTES);
         oddReplicator = new PeerReplicator(
                 odd,
-                sending.apply(transport),
+                sending.apply(time.waitingFor(transport)),
                 loop,
                 new SplittableRandom(1),
                 ReplicatorSettings.DEFAULT,
@@ -105,13 +100,13 @@ public final class OddCluster implements AutoCloseable {
         settle();
     }
 
-    private RunningNode start(String name, Path secretFile, Wiretap other, Wiretap own) {
-        RunningNode started = new RunningNode(
+    private LocalNode start(String name, Path secretFile, Wiretap other, Wiretap own) {
+        LocalNode started = LocalNode.with("limits.instances=10000", "cache-mib=0",
                 "name=" + name,
                 "sync.timeout=2s",
                 "cluster-secret-file=" + secretFile,
-                "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port());
-        own.leadTo(started.port());
+                "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port()).on(time).start();
+ own.leadTo(started.port());
         return started;
     }
 
@@ -125,7 +120,7 @@ public final class OddCluster implements AutoCloseable {
                         >= 2;
     }
 
-    public static JsonNode cluster(RunningNode of) {
+    public static JsonNode cluster(LocalNode of) {
         return of.json("/api/v1/cluster");
     }
 
@@ -141,7 +136,7 @@ public final class OddCluster implements AutoCloseable {
 
     /** Waits until all three nodes are connected and in sync. */
     public void settle() {
-        Eventually.until("all is well", this::isWhole);
+        time.passUntil("all is well", this::isWhole);
     }
 
     /** Returns the bytes exchanged by node n and the healthy node since the last call. */
@@ -195,15 +190,15 @@ public final class OddCluster implements AutoCloseable {
         node.put("/eureka/apps/SHOP/" + id).expect(200);
     }
 
-    public void awaitSaid(RunningNode at, String id, String said) {
-        Eventually.until(id + " says " + said, () -> said.equals(said(at.find("SHOP", id))));
+    public void awaitSaid(LocalNode at, String id, String said) {
+        time.passUntil(id + " says " + said, () -> said.equals(said(at.find("SHOP", id))));
     }
 
     public static @Nullable String said(@Nullable LiveInstance held) {
         return held == null ? null : held.encoded().instance().metadata().get("said");
     }
 
-    public boolean isHome(RunningNode of, String id) {
+    public boolean isHome(LocalNode of, String id) {
         LiveInstance held = of.find("SHOP", id);
         return held != null && held.lease().isHome();
     }
@@ -233,21 +228,23 @@ public final class OddCluster implements AutoCloseable {
         fromOdd.leadTo(node.port());
     }
 
-    /**
-     * Checks that registrations at node n reach the healthy node well before any timeout. It uses the median, because
-     * the machine may pause.
-     */
+    /** Checks that a registration at node n reaches the healthy node well before any timeout. */
     public void assertHealthyStaysFast() {
-        List<Duration> took = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            String id = "fast-" + System.nanoTime();
-            long before = System.nanoTime();
-            registerAtNode(id, DIRTY, "fast");
-            awaitSaid(healthy, id, "fast");
-            took.add(Duration.ofNanos(System.nanoTime() - before));
-        }
-        Collections.sort(took);
-        assertThat(took.get(2)).as("the median of %s", took).isLessThan(Duration.ofMillis(900));
+        String id = "fast-" + time.nanos();
+        registerAtNode(id, DIRTY, "fast");
+        time.pass(Duration.ofMillis(100));
+        assertThat(said(healthy.find("SHOP", id))).isEqualTo("fast");
+    }
+
+    /** Lets the odd node answer a route incorrectly. */
+    void misbehave(String path, Misbehaviour misbehaviour) {
+        mock.stubFor(WireMock.post(path).willReturn(misbehaviour.answer()));
+        time.expectNoAnswer(url -> misbehaviour.takesLong() && url.endsWith(":" + mock.port() + path));
+    }
+
+    void behave() {
+        mock.resetMappings();
+        time.expectNoAnswer(url -> false);
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.rollcall.server.protocol.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes with an access file beside other nodes and Eureka servers. */
 @Timeout(120)
 class SecuredNodesTest {
+
+    private final VirtualTime time = new VirtualTime();
     @TempDir
     Path folder = Path.of(".");
 
@@ -33,7 +35,7 @@ class SecuredNodesTest {
         secured.put("access.file", list.path().toString());
     }
 
-    private static void register(RunningNode node, String... headers) {
+    private static void register(LocalNode node, String... headers) {
         String instance = new String(EurekaJson.registration(Instances.up("SHOP", "s-1")), StandardCharsets.UTF_8);
         node.send("POST", "/eureka/apps/SHOP", instance, headers).expect(204);
     }
@@ -44,11 +46,11 @@ class SecuredNodesTest {
         int port = Ports.free();
         Map<String, String> other = new TreeMap<>(secured);
         secured.putAll(Map.of("name", "a", "port", "" + port, "peers", "http://127.0.0.1:" + port));
-        try (RunningNode a = new RunningNode(secured)) {
+        try (LocalNode a = LocalNode.with(secured).on(time).start()) {
             other.putAll(Map.of("name", "b", "peers", a.url()));
-            try (RunningNode b = new RunningNode(other)) {
+            try (LocalNode b = LocalNode.with(other).on(time).start()) {
                 register(b, "Content-Type", "application/json", "Authorization", AccessList.basic("shop"));
-                Eventually.until(() -> a.find("SHOP", "s-1") != null);
+                time.passUntil(() -> a.find("SHOP", "s-1") != null);
             }
             HttpAnswer refusal = a.send("POST", PeerHeaders.HELLO, "", "Authorization", AccessList.basic("shop"));
             assertThat(refusal.status()).isEqualTo(401);
@@ -58,12 +60,12 @@ class SecuredNodesTest {
 
     @Test
     void a_eureka_server_replicates_with_credentials_in_its_url() {
-        try (RunningNode node = new RunningNode(secured)) {
+        try (LocalNode node = LocalNode.with(secured).on(time).start()) {
             String url = node.serviceUrl().replace("//", "//beside:" + AccessList.secret("beside") + "@");
             // To the secured node, this one is a Eureka server.
-            try (RunningNode beside = new RunningNode("eureka-peers=" + url, "eureka-peers-delay=20ms")) {
+            try (LocalNode beside = LocalNode.with("eureka-peers=" + url, "eureka-peers-delay=20ms").on(time).start()) {
                 register(beside, "Content-Type", "application/json");
-                Eventually.until(() -> node.find("SHOP", "s-1") != null);
+                time.passUntil(() -> node.find("SHOP", "s-1") != null);
                 assertThat(node.get("/eureka/apps").status()).isEqualTo(401);
             }
         }

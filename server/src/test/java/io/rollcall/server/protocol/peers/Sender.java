@@ -2,11 +2,11 @@ package io.rollcall.server.protocol.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -24,7 +24,10 @@ public final class Sender implements AutoCloseable {
     static final NodeId SELF = new NodeId("a", 1_763_800_000_000L);
     static final int MOST_ANSWER_BYTES = 1 << 20;
 
-    private final ThreadLoop loop = new ThreadLoop("sender");
+    /** A request times out only when the test moves this clock. */
+ final VirtualTime time = new VirtualTime();
+
+ private final VirtualTime.VirtualLoop loop = time.loop("sender");
     private final ExecutorService executor = Executors.newFixedThreadPool(2);
     private final HttpPeerTransport transport;
 
@@ -77,7 +80,7 @@ public final class Sender implements AutoCloseable {
 
     static PeerReply await(CompletableFuture<PeerReply> reply) {
         try {
-            return reply.get(20, TimeUnit.SECONDS);
+            return reply.get(1, TimeUnit.MINUTES);
         } catch (InterruptedException | ExecutionException | TimeoutException never) {
             throw new AssertionError("nobody was told what came of it", never);
         }

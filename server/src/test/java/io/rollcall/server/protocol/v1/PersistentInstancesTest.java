@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
@@ -218,11 +217,12 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         Version version = new Version(1, 1, false, 0, false, stated.contentHash(), peer);
         node.replica.protocol().merge(List.of(new InstanceRecord(DB, version, stated, null, new Dot(peer, 1))));
 
-        await().during(Duration.ofMillis(1_500)).atMost(Duration.ofSeconds(5)).until(() -> node.replica.has(DB));
+        node.pass(Duration.ofSeconds(5));
+ assertThat(node.replica.has(DB)).isTrue();
         assertThat(node.get(NATIVE).text()).contains("\"mode\":\"persistent\"");
 
         node.store.simulate(Fault.NONE);
-        Eventually.until(() -> !node.replica.has(DB));
+        node.time.passUntil(() -> !node.replica.has(DB));
         assertThat(isPersistent("DB", "db-1")).isTrue();
     }
 
@@ -249,7 +249,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
 
         node.delete(NATIVE).expect(200);
         register(LocalNode.instance("DB", "db-2"), "?ephemeral=false").expect(204);
-        await().during(Duration.ofMillis(300)).until(() -> node.registry.get(DB) == null);
+        node.pass(Duration.ofSeconds(5));
+ assertThat(node.registry.get(DB)).isNull();
     }
 
     // Requests of Eureka clients

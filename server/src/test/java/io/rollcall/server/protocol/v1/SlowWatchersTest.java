@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Timeout;
  * A watcher that stops reading does not affect others. It receives the current state when it reads again, and is
  * disconnected if that takes too long.
  */
-@Timeout(60)
+@Timeout(120)
 class SlowWatchersTest {
-    /** Exceeds the time that a slow machine needs for the changes after the watcher counts as slow. */
-    private static final Duration LAG = Duration.ofSeconds(10);
+    /** Real time counts for watchers too. This exceeds what any machine needs for a test. */
+ private static final Duration LAG = Duration.ofMinutes(5);
 
     private static final int QUICK = 3;
     /** A few dozen changes of this size fill all buffers of the system between two sockets. */
@@ -40,7 +40,7 @@ class SlowWatchersTest {
     private static final int MOST_ROUNDS = 200;
     private static final Pattern ROUND = Pattern.compile("\"round\":\"(\\d+)\"");
 
-    private final LocalNode node = new LocalNode("limits.watcher-lag=" + LAG.toMillis() + "ms");
+    private final LocalNode node = new LocalNode("lease.longest=1h", "limits.watcher-lag=" + LAG.toMillis() + "ms");
     private final List<WatchReader> quick = new ArrayList<>();
     private final Socket slow = new Socket();
     private int round;
@@ -51,7 +51,7 @@ class SlowWatchersTest {
             quick.add(new WatchReader(node.port(), "").begun());
         }
         slow.setReceiveBufferSize(4_096);
-        slow.setSoTimeout(10_000);
+        slow.setSoTimeout(60_000);
         slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
         slow.getOutputStream()
                 .write("GET /api/v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8));
@@ -67,12 +67,12 @@ class SlowWatchersTest {
     /** Makes one change, and waits until all other watchers have received it. */
     private void change() {
         round++;
-        Instance fat = LocalNode.instance("FAT", "fat-1");
+        Instance fat = LocalNode.instance("FAT", "fat-1").withLease(new LeaseTerms(30, 3_600));
         node.register(fat.withMoreMetadata(Map.of("padding", PADDING, "round", "" + round))
                 .withLastDirtyTimestamp(fat.lastDirtyTimestamp() + round));
         String told = "\"round\":\"" + round + "\"";
         Awaitility.await("all other watchers receive change " + round)
-                .atMost(Duration.ofSeconds(10))
+                .atMost(Duration.ofMinutes(1))
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .until(() -> quick.stream()
@@ -142,20 +142,18 @@ class SlowWatchersTest {
     }
 
     @Test
-    @Tag("waiting")
     void a_watcher_that_never_reads_again_is_disconnected_and_delays_no_other_watcher() throws IOException {
         changeUntilMarked();
-        long marked = System.nanoTime();
-        Awaitility.await("the slow watcher is disconnected")
-                .atMost(Duration.ofSeconds(20))
-                .pollInterval(Duration.ofMillis(100))
-                .until(() -> {
-                    change();
-                    return node.watches.watchers() == QUICK;
-                });
-        Duration held = Duration.ofNanos(System.nanoTime() - marked);
-
-        assertThat(held).isBetween(LAG.minusMillis(500), LAG.plusSeconds(3));
+        node.pass(LAG.minusMinutes(2));
+        change();
+        assertThat(node.watches.watchers()).isEqualTo(QUICK + 1);
+        // Buffers that grow can take the queued data, and the time then begins anew.
+        for (int i = 0; i < MOST_ROUNDS && node.watches.watchers() > QUICK; i++) {
+            change();
+            boolean wasLagging = node.watches.lagging(false) == 1;
+            node.pass(wasLagging ? LAG.plusSeconds(1) : Duration.ZERO);
+        }
+        assertThat(node.watches.watchers()).isEqualTo(QUICK);
         assertThat(node.watches.lagging(false)).isZero();
         assertThat(quick).allSatisfy(reader -> {
             assertThat(reader.hasEnded()).isFalse();

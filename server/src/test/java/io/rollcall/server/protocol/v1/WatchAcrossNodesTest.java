@@ -24,20 +24,17 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests watches that continue at another node, which must send only the differences. */
-@Tag("waiting")
 class WatchAcrossNodesTest {
     private static final int SEEDS = Integer.getInteger("walks", 2);
 
@@ -184,15 +181,13 @@ class WatchAcrossNodesTest {
         assertThat(drained.isDone()).isFalse();
         mesh.exchange();
 
-        JsonNode report = drained.get(10, TimeUnit.SECONDS).json();
+        JsonNode report = drained.join().json();
 
         assertThat(report.path("complete").asBoolean()).as(report.toString()).isTrue();
         assertThat(report.path("watchers").asInt()).isEqualTo(4);
         assertThat(report.path("nodes")).hasSize(3);
         for (WatchReader reader : all) {
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(2))
-                    .until(() -> reader.shown().toString().contains("OUT_OF_SERVICE"));
+            Eventually.until(() -> reader.shown().toString().contains("OUT_OF_SERVICE"));
         }
         mesh.cut(2, true);
         report = mesh.nodes
@@ -300,7 +295,7 @@ class WatchAcrossNodesTest {
                     move();
                 }
                 Awaitility.await("the watcher has the instances of its node")
-                        .atMost(Duration.ofSeconds(10))
+                        .atMost(Duration.ofMinutes(1))
                         .pollDelay(Duration.ZERO)
                         .pollInterval(Duration.ofMillis(20))
                         .untilAsserted(() -> assertThat(reader.shown())

@@ -19,17 +19,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the events that a watcher of a single node receives. */
-@Tag("waiting")
 class WatchResourceTest {
     @AutoClose
     private final LocalNode node = new LocalNode("limits.watchers=60", "limits.watchers-per-address=55");
@@ -177,9 +173,13 @@ class WatchResourceTest {
         assertThat(first.at("/instances/0/instanceId").asText()).isEqualTo("shop-1");
 
         String since = "?since=" + first.path("token").asText();
-        long start = System.nanoTime();
-        JsonNode nothing = poll(since + "&wait=1s").json();
-        assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(950));
+        CompletableFuture<HttpAnswer> idle = CompletableFuture.supplyAsync(() -> poll(since + "&wait=60s"));
+        Eventually.until(() -> node.watches.watchers() == 1);
+        node.pass(Duration.ofSeconds(59));
+        assertThat(idle).isNotDone();
+        node.pass(Duration.ofSeconds(1));
+        JsonNode nothing = idle.join().json();
+        Eventually.until(() -> node.watches.watchers() == 0);
         assertThat(nothing.path("snapshot").asBoolean()).isFalse();
         assertThat(nothing.path("changes")).isEmpty();
 
@@ -187,7 +187,7 @@ class WatchResourceTest {
         CompletableFuture<HttpAnswer> waiting = CompletableFuture.supplyAsync(() -> poll(next));
         Eventually.until(() -> node.watches.watchers() == 1);
         node.register("SHOP", "shop-2");
-        JsonNode told = waiting.get(5, TimeUnit.SECONDS).json();
+        JsonNode told = waiting.join().json();
         assertThat(told.at("/changes/0/instance/instanceId").asText()).isEqualTo("shop-2");
         assertThat(told.path("changes")).hasSize(1);
         assertThat(poll(next).json().path("changes")).hasSize(1);
@@ -203,7 +203,8 @@ class WatchResourceTest {
         assertThat(refused.status()).isEqualTo(503);
         assertThat(refused.header("Retry-After")).isEqualTo("2");
         node.cancel(new InstanceKey("SHOP", "shop-1"));
-        Awaitility.await().atMost(Duration.ofSeconds(12)).until(() -> reader.comments() >= 2);
+        node.pass(Duration.ofSeconds(12));
+ Eventually.until(() -> reader.comments() >= 2);
         assertThat(reader.shown()).hasSize(1);
         node.register("SHOP", "shop-1");
         node.register("SHOP", "shop-2");

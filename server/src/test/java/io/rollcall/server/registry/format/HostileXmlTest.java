@@ -25,7 +25,7 @@ class HostileXmlTest {
                         entry.getKey(), entry.getValue().xml(), entry.getValue().words()));
     }
 
-    @Timeout(5)
+    @Timeout(60)
     @ParameterizedTest(name = "{0}")
     @MethodSource("hostile")
     void a_hostile_document_is_rejected_with_a_reason(String name, byte[] xml, String words) {

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLContext;
 /** A network dialer for tests on loopback. */
 final class DialerRig implements AutoCloseable {
     /** Timeout for targets that answer; long enough for a busy machine. */
-    static final Duration PATIENT = Duration.ofSeconds(5);
+    static final Duration PATIENT = Duration.ofSeconds(30);
 
     /** Timeout for targets that do not answer. */
     static final Duration BRIEF = Duration.ofMillis(800);
@@ -90,7 +90,7 @@ final class DialerRig implements AutoCloseable {
 
     static CheckResult await(CompletableFuture<CheckResult> result) {
         try {
-            return result.get(10, TimeUnit.SECONDS);
+            return result.get(1, TimeUnit.MINUTES);
         } catch (InterruptedException | ExecutionException | TimeoutException never) {
             throw new AssertionError("no result was reported", never);
         }

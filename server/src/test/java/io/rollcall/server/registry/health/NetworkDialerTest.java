@@ -1,4 +1,6 @@
 package io.rollcall.server.registry.health;
+import io.rollcall.testkit.Eventually;
+import org.junit.jupiter.api.Tag;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -93,6 +95,7 @@ class NetworkDialerTest {
     }
 
     @Test
+    @Tag("system")
     void a_server_with_a_full_backlog_times_out() throws IOException {
         // Nothing accepts connections: the first ones fill the backlog, later ones get no answer.
         try (ServerSocket full = new ServerSocket(0, 1, DialerRig.loopback())) {
@@ -170,15 +173,17 @@ class NetworkDialerTest {
     }
 
     @Test
+    @Tag("system")
     void a_server_that_does_not_answer_times_out() {
         answers(aResponse().withFixedDelay(20_000));
 
         assertThat(timed(() -> assertBad(
                         rig.dial(brief(http(server.port(), "/health"))), "it sent no complete answer within 800 ms")))
-                .isBetween(DialerRig.BRIEF.minusMillis(50), Duration.ofSeconds(5));
+                .isBetween(DialerRig.BRIEF.minusMillis(50), DialerRig.PATIENT);
     }
 
     @Test
+    @Tag("system")
     void a_head_that_arrives_too_slowly_times_out() throws IOException {
         try (OddServer dripping = OddServer.repeating("HTTP/1.1 200 OK\r\n", "X: y\r\n", 20)) {
             assertBad(rig.dial(brief(http(dripping.port(), "/"))), "it sent no complete answer within 800 ms");
@@ -256,6 +261,7 @@ class NetworkDialerTest {
     }
 
     @Test
+    @Tag("system")
     void a_hanging_server_does_not_delay_other_dials() throws IOException {
         answers(aResponse());
         try (OddServer hanging = OddServer.sending("")) {
@@ -271,7 +277,7 @@ class NetworkDialerTest {
         }
         Awaitility.await()
                 .during(Duration.ofMillis(300))
-                .atMost(Duration.ofSeconds(5))
+                .atMost(Eventually.PATIENCE)
                 .until(() -> rig.results.get() == 84);
     }
 

@@ -1,4 +1,5 @@
 package io.rollcall.server.registry.health;
+import org.junit.jupiter.api.Tag;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -186,6 +187,7 @@ class TlsDialTest {
     }
 
     @Test
+    @Tag("system")
     void a_stalled_handshake_times_out() throws Exception {
         trust("TLS", named);
         try (OddServer silent = OddServer.sending("")) {

@@ -2,7 +2,7 @@ package io.rollcall.server.platform.http.connections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
@@ -19,7 +19,7 @@ class ConnectionLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"limits.connections", "limits.connections-per-address"})
     void connections_beyond_the_limit_are_closed_and_counted_until_others_end(String limit) throws Exception {
-        try (RunningNode node = new RunningNode(limit + "=" + LIMIT)) {
+        try (LocalNode node = new LocalNode(limit + "=" + LIMIT)) {
             List<HttpConnection> open = new ArrayList<>();
             for (int i = 0; i < LIMIT; i++) {
                 open.add(new HttpConnection(node.port()));

@@ -1,4 +1,5 @@
 package io.rollcall.server.platform.http.connections;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates are replaced while clients renew, on connections that they keep and on new ones. */
+@Tag("system")
 class ReplacedCertificatesTest {
     private static final int CLIENTS = 50;
     private static final int REPLACEMENTS = 5;

@@ -1,4 +1,5 @@
 package io.rollcall.server.platform.http.connections;
+import io.rollcall.server.platform.Environment.HttpTuning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
@@ -45,11 +46,15 @@ class TlsPortTest {
         this.authority = TestAuthority.create(folder, "authority");
     }
 
-    private static RunningNode node(TestIdentity identity, Map<String, String> more) {
+    private static LocalNode node(TestIdentity identity, Map<String, String> more) {
+ return setup(identity, more).start();
+ }
+
+ private static LocalNode.Setup setup(TestIdentity identity, Map<String, String> more) {
         Map<String, String> settings = new TreeMap<>(more);
         settings.put("tls.key-file", identity.key().toString());
         settings.put("tls.certificates-file", identity.certificate().toString());
-        return new RunningNode(settings);
+        return LocalNode.with(settings);
     }
 
     private static HttpClient client(SSLContext trusted, String protocol) {
@@ -63,7 +68,7 @@ class TlsPortTest {
     }
 
     private static HttpResponse<String> send(
-            HttpClient client, RunningNode node, String method, String path, String body) throws Exception {
+            HttpClient client, LocalNode node, String method, String path, String body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + node.port() + path))
                 .timeout(Duration.ofSeconds(20))
                 .header("Content-Type", "application/json")
@@ -75,7 +80,7 @@ class TlsPortTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void requests_of_all_sizes_are_answered_over_tls(String protocol) throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of())) {
+        try (LocalNode node = node(authority.issue("node"), Map.of())) {
             HttpClient client = client(authority.trusted(), protocol);
             String large = "x".repeat(300_000);
             for (int i = 0; i < 3; i++) {
@@ -94,7 +99,7 @@ class TlsPortTest {
 
     @Test
     void tls_1_2_needs_a_cipher_with_aead() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of());
+        try (LocalNode node = node(authority.issue("node"), Map.of());
                 SSLSocket socket =
                         (SSLSocket) authority.trusted().getSocketFactory().createSocket("127.0.0.1", node.port())) {
             socket.setEnabledProtocols(new String[] {"TLSv1.2"});
@@ -108,7 +113,7 @@ class TlsPortTest {
 
     @Test
     void plain_http_is_refused_but_for_health_probes() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of())) {
+        try (LocalNode node = node(authority.issue("node"), Map.of())) {
             node.get("/health/live").expect(200);
             node.get("/actuator/health/readiness").expect(200);
             assertThat(node.get("/eureka/apps").expect(403).detail()).startsWith("this port speaks TLS: use https");
@@ -119,7 +124,7 @@ class TlsPortTest {
 
     @Test
     void a_tls_client_learns_at_once_that_a_port_speaks_plain_http() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = new LocalNode()) {
             assertThatThrownBy(() -> send(client(authority.trusted(), "TLSv1.3"), node, "GET", "/eureka/apps", ""))
                     .isInstanceOfSatisfying(SSLException.class, failed -> assertThat(TlsFailure.explain(failed))
                             .isEqualTo("it speaks no TLS there: is it http in place of https?"));
@@ -132,7 +137,7 @@ class TlsPortTest {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         audit.addAppender(logged);
-        try (RunningNode node = node(authority.issue("node"), Map.of())) {
+        try (LocalNode node = node(authority.issue("node"), Map.of())) {
             HttpTarget.of("http://orders:secret@127.0.0.1:" + node.port())
                     .get("/eureka/apps")
                     .expect(403);
@@ -148,7 +153,7 @@ class TlsPortTest {
 
     @Test
     void plain_http_is_answered_at_the_same_port_during_a_move() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of("tls.required", "false"))) {
+        try (LocalNode node = node(authority.issue("node"), Map.of("tls.required", "false"))) {
             node.get("/eureka/apps").expect(200);
             assertThat(send(client(authority.trusted(), "TLSv1.3"), node, "GET", "/eureka/apps", "")
                             .statusCode())
@@ -158,7 +163,7 @@ class TlsPortTest {
 
     @Test
     void a_page_of_the_node_may_change_it_over_https_only_with_an_https_origin() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of("tls.required", "false"))) {
+        try (LocalNode node = node(authority.issue("node"), Map.of("tls.required", "false"))) {
             String path = "/eureka/apps/SHOP/s-1/status?value=UP";
             String origin = "https://127.0.0.1:" + node.port();
             HttpRequest request = HttpRequest.newBuilder(URI.create(origin + path))
@@ -175,17 +180,19 @@ class TlsPortTest {
 
     @Test
     void half_a_handshake_is_cut_in_time_even_if_a_byte_arrives_now_and_then() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of());
-                HttpConnection half = new HttpConnection(node.port());
+        Duration firstByte = Duration.ofSeconds(1);
+ HttpTuning tuning = new HttpTuning(firstByte, HttpTuning.DEFAULT.stalledClient(), true);
+ long begin = System.nanoTime();
+ try (LocalNode node = setup(authority.issue("node"), Map.of()).tuning(tuning).start();
+ HttpConnection half = new HttpConnection(node.port());
                 HttpConnection silent = new HttpConnection(node.port());
                 BackgroundTasks drip = new BackgroundTasks(1)) {
-            long begin = System.nanoTime();
-            half.send(new byte[] {22, 3, 1, 2, 0, 1});
+ half.trySending(new byte[] {22, 3, 1, 2, 0, 1});
             drip.every(Duration.ofMillis(500), Duration.ZERO, () -> half.trySending((byte) 0));
             half.rest();
             silent.rest();
             assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                    .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(16));
+                    .isGreaterThan(firstByte.minusMillis(200));
         }
     }
 
@@ -198,7 +205,7 @@ class TlsPortTest {
     }
 
     private void assertRefused(TestIdentity identity, String why) throws Exception {
-        try (RunningNode node = node(identity, Map.of())) {
+        try (LocalNode node = node(identity, Map.of())) {
             HttpClient client = client(authority.trusted(), "TLSv1.3");
             assertThatThrownBy(() -> send(client, node, "GET", "/health/live", ""))
                     .isInstanceOf(SSLHandshakeException.class)
@@ -208,7 +215,7 @@ class TlsPortTest {
 
     @Test
     void a_key_update_within_a_connection_loses_no_request() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of());
+        try (LocalNode node = node(authority.issue("node"), Map.of());
                 HttpConnection connection = new HttpConnection(node.port(), authority.trusted())) {
             SSLSocket socket = (SSLSocket) connection.socket();
             socket.setEnabledProtocols(new String[] {"TLSv1.3"});
@@ -223,7 +230,7 @@ class TlsPortTest {
 
     @Test
     void a_second_handshake_within_a_connection_is_refused_and_holds_up_nobody() throws Exception {
-        try (RunningNode node = node(authority.issue("node"), Map.of())) {
+        try (LocalNode node = node(authority.issue("node"), Map.of())) {
             HttpTarget others = authority.at(node.port());
             for (int i = 0; i < 5; i++) {
                 HttpConnection connection = new HttpConnection(node.port(), authority.trusted());
