@@ -37,7 +37,7 @@ public final class InProcess {
         core = RegistryCore.create(
                 Config.of(Map.of("limits.instances", "10000000")),
                 new NodeId("benchmark", Fleet.DIRTY),
-                new RegistryCore.Environment(
+                new RegistryCore.Inputs(
                         InstantSource.system(),
                         this::nanos,
                         new SplittableRandom(1),

@@ -1,6 +1,6 @@
 package io.rollcall.server;
-
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -12,18 +12,21 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.rollcall.server.protocol.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The rules of the architecture. */
@@ -133,38 +136,33 @@ final class ArchitectureRules {
         return slices().assignedFrom(firstStep).should().beFreeOfCycles().allowEmptyShould(true);
     }
 
-    /** The packages of the server from top to bottom. A package imports only those below it. */
-    static final List<String> SERVER_PACKAGES = List.of(
-            "",
-            "command",
-            "doctor",
-            "node",
-            "metrics",
-            "api",
-            "http",
-            "demo",
-            "migration",
-            "setup",
-            "eurekapeers",
-            "backup",
-            "registry",
-            "watch",
-            "persistent",
-            "history",
-            "view",
-            "cluster",
-            "connections",
-            "tls",
-            "access",
-            "measurement",
-            "memory",
-            "config",
-            "health",
-            "format",
-            "discovery",
-            "console",
-            "files",
-            "logging");
+    /** No package at or below the root has a cycle among itself and the packages directly below it. */
+    static List<ArchRule> noCyclesAtAnyDepth(JavaPackage root) {
+        return Stream.concat(Stream.of(root), root.getSubpackagesInTree().stream())
+                .filter(parent -> !parent.getSubpackages().isEmpty())
+                .map(parent -> noCyclesIn(parent.getName()))
+                .toList();
+    }
+
+    /**
+     * The groups of the server from top to bottom; the first is {@code Main}. A group imports only those below it, so a
+     * running node needs nothing of the command line.
+     */
+    static final List<String> SERVER_GROUPS = List.of("", "cli", "node", "protocol", "registry", "platform");
+
+    /** The packages directly below a root, with all that is below them, import none of the others. */
+    static ArchRule independentPackagesIn(String root) {
+        return slices().matching(root + ".(*)..").should().notDependOnEachOther();
+    }
+
+    /** The node knows each package below the root of the protocols by its feature alone. */
+    static ArchRule usesOnlyFeatures(String user, String protocols) {
+        return noClasses()
+                .that()
+                .resideInAPackage(user + "..")
+                .should()
+                .dependOnClassesThat(resideInAPackage(protocols + ".*..").and(not(assignableTo(Feature.class))));
+    }
 
     /** @param packages all packages below the root, from top to bottom; the empty name is the root itself */
     static ArchRule importsOnlyBelow(String root, List<String> packages) {
@@ -202,15 +200,10 @@ final class ArchitectureRules {
             "io.rollcall.client.internal.http.RealEnvironment",
             "io.rollcall.raft.transport.link.LinkThreads",
             // Deadlines of connections, which Grizzly keeps by the same clock.
-            "io.rollcall.server.platform.http.codec.StrictCodec",
+            "io.rollcall.server.platform.http.wire.RequestDeadline",
             "io.rollcall.server.platform.http.HttpServer",
-            "io.rollcall.server.node.Node",
+            "io.rollcall.server.platform.SystemEnvironment",
             "io.rollcall.server.platform.logging.Logging",
-            "io.rollcall.server.protocol.peers.Membership",
-            "io.rollcall.server.node.Persistence",
-            "io.rollcall.server.node.EntryHealthChecks",
-            "io.rollcall.server.platform.http.outgoing.PeerHttpClient",
-            "io.rollcall.server.protocol.eureka.servers.EurekaReplication",
             "io.rollcall.server.cli.serve.NodeProcess",
             "io.rollcall.server.cli.setup.AccessCommand",
             "io.rollcall.server.cli.demo.DemoCommand",

@@ -1,4 +1,10 @@
 package io.rollcall.server;
+import com.tngtech.archunit.ArchConfiguration;
+import static io.rollcall.server.ArchitectureRules.noCyclesAtAnyDepth;
+import static io.rollcall.server.ArchitectureRules.usesOnlyFeatures;
+import static io.rollcall.server.ArchitectureRules.independentPackagesIn;
+import static io.rollcall.server.ArchitectureRules.SERVER_GROUPS;
+import com.tngtech.archunit.lang.CompositeArchRule;
 
 import static io.rollcall.server.ArchitectureRules.EVERY_PACKAGE_IS_NULL_MARKED;
 import static io.rollcall.server.ArchitectureRules.NAMES_SAY_WHAT_A_CLASS_IS;
@@ -6,7 +12,6 @@ import static io.rollcall.server.ArchitectureRules.NOTHING_BELOW_KNOWS_THE_SERVE
 import static io.rollcall.server.ArchitectureRules.ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS;
 import static io.rollcall.server.ArchitectureRules.REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP;
 import static io.rollcall.server.ArchitectureRules.RESOURCES_HAVE_ONLY_FINAL_FIELDS;
-import static io.rollcall.server.ArchitectureRules.SERVER_PACKAGES;
 import static io.rollcall.server.ArchitectureRules.TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE;
 import static io.rollcall.server.ArchitectureRules.WORKERS;
 import static io.rollcall.server.ArchitectureRules.importsOnlyBelow;
@@ -17,7 +22,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import java.io.IOException;
@@ -39,8 +43,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * class would always pass.
  */
 class ArchitectureTest {
+    static {
+        // The rules need only the names of the libraries' classes, and reading these takes most of the time.
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    }
+
     private static final JavaClasses CODE = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
             .importPackages("io.rollcall.client", "io.rollcall.replication", "io.rollcall.raft", "io.rollcall.server");
 
     private static final JavaClasses PLANTED = new ClassFileImporter()
@@ -50,7 +59,8 @@ class ArchitectureTest {
                     "io.rollcall.raft.planted",
                     "io.rollcall.server.planted");
 
-    private static final String CYCLE = "io.rollcall.server.planted.cycle";
+    private static final String PROTOCOLS = "io.rollcall.server.protocol";
+ private static final String CYCLE = "io.rollcall.server.planted.cycle";
 
     private static Map<String, ArchRule> rules() {
         Map<String, ArchRule> rules = new TreeMap<>();
@@ -58,12 +68,14 @@ class ArchitectureTest {
             rules.put(module + " stays within", staysWithin(module));
         }
         for (String module : List.of("client", "replication", "raft", "server")) {
-            rules.put(module + " has no cycle", noCyclesIn("io.rollcall." + module));
+            rules.put(module + " has no cycle", CompositeArchRule.of(noCyclesAtAnyDepth(CODE.getPackage("io.rollcall." + module))));
         }
         rules.put("transport of Ratis", ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS);
         rules.put("nothing knows the server", NOTHING_BELOW_KNOWS_THE_SERVER);
         rules.put("replication starts nothing", REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP);
-        rules.put("server packages", importsOnlyBelow("io.rollcall.server", SERVER_PACKAGES));
+        rules.put("server groups", importsOnlyBelow("io.rollcall.server", SERVER_GROUPS));
+        rules.put("no protocol imports another", independentPackagesIn(PROTOCOLS));
+        rules.put("the node knows only features", usesOnlyFeatures("io.rollcall.server.node", PROTOCOLS));
         rules.put("ambient", TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE);
         rules.put("workers", makesThreadsAndNothingElse(WORKERS));
         rules.put("names", NAMES_SAY_WHAT_A_CLASS_IS);
@@ -93,14 +105,16 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/rollcall/server"))) {
             List<String> reading = new ArrayList<>();
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*/server/(platform/http|protocol/(eureka|v1|peers))/.*")
+                if (file.toString().matches(".*/server/(platform/http|protocol)/.*")
                         && credentials.matcher(Files.readString(file)).find()) {
                     reading.add(file.getFileName().toString());
                 }
             }
             assertThat(reading)
                     .containsExactlyInAnyOrder(
-                            "AccessFilter.java", "AccessJournal.java", "Parameters.java", "PeerResource.java");
+                            "AccessFilter.java", "AccessJournal.java", "HttpCallers.java", "PeerResource.java",
+ // These send credentials.
+ "HttpEurekaTransport.java", "HttpPeerTransport.java", "OutgoingSession.java", "PeerHeaders.java");
         }
     }
 
@@ -135,6 +149,9 @@ class ArchitectureTest {
                         "replication.planted.StartsAThread",
                         "replication.planted.SpeaksHttp"),
                 of(noCyclesIn(CYCLE), CYCLE + ".one.One", CYCLE + ".two.Two", CYCLE + ".Root", CYCLE + ".below.Below"),
+                of(CompositeArchRule.of(noCyclesAtAnyDepth(PLANTED.getPackage("io.rollcall.server"))), CYCLE + ".one.One"),
+                of(independentPackagesIn(CYCLE), CYCLE + ".one.One", CYCLE + ".two.Two"),
+                of(usesOnlyFeatures(CYCLE + ".one", CYCLE), CYCLE + ".two.Two"),
                 of(EVERY_PACKAGE_IS_NULL_MARKED, "planted.cycle.one.One"),
                 of(RESOURCES_HAVE_ONLY_FINAL_FIELDS, "CountingResource.requests"));
     }
@@ -173,7 +190,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void a_door_that_reads_a_clock_is_rejected_and_one_that_makes_a_thread_is_not() {
+    void the_workers_may_create_threads_but_read_no_clock() {
         ArchRule rule = makesThreadsAndNothingElse("io.rollcall.server.planted.Ambient");
         assertRejected(rule, "Ambient.nanoTime");
         assertThat(rule.evaluate(PLANTED).getFailureReport().toString()).doesNotContain("Ambient.newThread");

@@ -29,7 +29,7 @@ public final class Features {
             new DnsFeature(),
             new ConsulFeature(),
             new NacosFeature(),
-            // Further protocols go here.
+            
             new MetricsFeature());
 
     /** All configuration keys. */

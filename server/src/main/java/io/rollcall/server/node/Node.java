@@ -95,7 +95,7 @@ public final class Node implements NodeContext, AutoCloseable {
         core = RegistryCore.create(
                 config,
                 new NodeId(config.get(Keys.NAME), environment.wall().millis()),
-                new RegistryCore.Environment(
+                new RegistryCore.Inputs(
                         environment.wall(),
                         environment::nanos,
                         environment.random(),

@@ -1,7 +1,4 @@
-/**
- * Wiring of a node. {@link io.rollcall.server.node.Node} puts the parts together and passes them the real
- * clocks, threads and random numbers.
- */
+/** The node, which puts the registry, its store and the features together. */
 @NullMarked
 package io.rollcall.server.node;
 

@@ -45,7 +45,7 @@ public record RegistryCore(
      * @param random must not be predictable
      * @param heapBytes the size to which the heap may grow
      */
-    public record Environment(
+    public record Inputs(
             InstantSource wall,
             LongSupplier nanos,
             RandomGenerator random,
@@ -53,7 +53,7 @@ public record RegistryCore(
             Loop watchLoop,
             long heapBytes) {
         /** With the heap of this process. */
-        public Environment(
+        public Inputs(
                 InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
             this(wall, nanos, random, entryLoop, watchLoop, Runtime.getRuntime().maxMemory());
         }
@@ -66,7 +66,7 @@ public record RegistryCore(
      * @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before
      */
     public static RegistryCore create(
-            Config config, NodeId self, Environment env, Predicate<Sender> trust, BooleanSupplier mayBeRead) {
+            Config config, NodeId self, Inputs env, Predicate<Sender> trust, BooleanSupplier mayBeRead) {
         HeapBudget budget = new HeapBudget(env.heapBytes);
         ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
         InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));

@@ -23,7 +23,7 @@ class CheckingNodesTest {
     }
 
     @Test
-    void all_that_are_ready_share_them_while_nobody_knows_the_members() {
+    void all_ready_nodes_share_the_checks_while_the_members_are_unknown() {
         assertThat(EntryHealthChecks.checkingNodes(Set.of("a", "c"), List.of())).containsExactlyInAnyOrder("a", "c");
     }
 }

@@ -1,4 +1,5 @@
 package io.rollcall.server.node;
+import io.rollcall.server.platform.config.Key;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -192,6 +193,19 @@ public class LocalNode implements HttpTarget, AutoCloseable {
 
     public static LocalNode inRealTime(Map<String, String> settings) {
         return with(settings).inRealTime().start();
+    }
+
+    /** Starts a node with all features on: each has a key {@code NAME.enabled} or {@code NAME.port}, or is always on. */
+    public static LocalNode withEveryFeature() {
+        Map<String, String> switches = new TreeMap<>();
+        for (Feature feature : Features.ALL) {
+            for (Key<?> key : feature.keys()) {
+                if (key.name().matches("[^.]+[.](enabled|port)")) {
+                    switches.put(key.name(), key.name().endsWith("port") ? "0" : "true");
+                }
+            }
+        }
+        return with(switches).start();
     }
 
     public static LocalNode withoutLane() {

@@ -106,7 +106,7 @@ class WarmUpTest {
     }
 
     @Test
-    void what_it_asks_is_answered_well_again_and_again() throws IOException {
+    void the_node_answers_every_round_of_its_requests() throws IOException {
         try (LocalNode node = new LocalNode()) {
             try (WarmUpClient client = new WarmUpClient(node.port(), Duration.ofMinutes(1))) {
                 int answered = 0;

@@ -44,6 +44,6 @@ public final class Exposure {
         }
         String host = bind.isAnyLocalAddress() ? "HOST" : config.get(Keys.BIND);
         throw new InvalidConfigException(reached + "; 'rollcall init a=" + host
-                + "' writes certificates and secrets, or --insecure lets everybody in");
+                + "' writes certificates and secrets, or --insecure admits all callers");
     }
 }

@@ -44,7 +44,7 @@ public final class Keys {
             Key.flag(
                     "insecure",
                     false,
-                    "Permits an address that others can reach without `access.file` or `tls.*`. What is configured applies all the same."));
+                    "Permits an address that others can reach without `access.file` or `tls.*`. Configured protection still applies."));
     public static final Key<Optional<Path>> ACCESS_FILE = file(
             "access.file",
             "File that lists who may do what, one `NAME ROLE SECRET` a line. With it, every request except `/health` needs credentials. Read again every second.");
@@ -154,7 +154,7 @@ public final class Keys {
             "raft.tls-certificates-file", "Its certificate (PEM), followed by those that lead up to the trusted one.");
     public static final Key<Optional<Path>> RAFT_TRUSTED_FILE = file(
             "raft.tls-trusted-file",
-            "Certificate (PEM) of the CA that signs the members' certificates, and nobody else's.");
+            "Certificate (PEM) of the CA that signs only the members' certificates.");
     public static final Key<Duration> RAFT_ELECTION = add(
             Key.duration(
                     "raft.election-timeout",

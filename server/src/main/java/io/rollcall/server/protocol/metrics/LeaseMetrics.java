@@ -32,7 +32,7 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
                 .add(protection.active() ? 1 : 0);
         Metric held = page.gauge(
                 "registry_instances_held",
-                "Instances that stay listed although nobody renews them, by the node that received their renewals",
+                "Instances that stay listed without renewals, by the node that received their renewals",
                 "home");
         held.add(protection.held().size(), replica.self().name());
         protection.silentHomes().forEach(home -> held.add(home.held().size(), home.node()));

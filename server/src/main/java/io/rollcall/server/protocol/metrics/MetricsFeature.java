@@ -21,18 +21,16 @@ public final class MetricsFeature implements Feature {
         return List.of(
                 new NodeMetrics(node),
                 new RegistryMetrics(core.entries(), node.reader()),
-                new RequestMetrics(http.times()),
+                
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
-                page -> new CertificateMetrics(
-                                node.report().tls(), node.environment().wall())
-                        .read(page),
+                
                 new WatchMetrics(core.watches()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
                 new LimitMetrics(
                         core.replica().counters(), http.times(), core.watches(), http.connections(), node.access()),
-                new HeapMetrics(node.budget()),
+                
                 node::metrics,
                 new ProcessMetrics());
     }

@@ -1,17 +1,77 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.platform.config.Release;
-import io.rollcall.server.platform.http.NodeState;
+import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.platform.http.route.RouteTimes;
+import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.platform.tls.TlsReport;
+import io.rollcall.server.protocol.NodeContext;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 
-/** Version and readiness of the node. */
-record NodeMetrics(NodeState state) implements MetricGroup {
+/** The node itself: its version, readiness, requests, certificates and heap budget. */
+record NodeMetrics(NodeContext node) implements MetricGroup {
     @Override
     public void read(MetricPage page) {
         page.gauge("registry_build_info", "Always 1; the labels tell what runs", "version", "java")
                 .add(1, Release.VERSION, Runtime.version().toString());
         page.gauge("registry_ready", "1 if clients may be sent to this node")
-                .add(state.notReadyBecause().isEmpty() ? 1 : 0);
+                .add(node.notReadyBecause().isEmpty() ? 1 : 0);
+        readRequests(page, node.http().times());
+        readCertificates(page, node.report().tls());
+        readHeap(page, node.budget());
+    }
+
+    private static void readRequests(MetricPage page, RequestTimes times) {
+        Metric requests = page.histogram(
+                "registry_requests_seconds",
+                "Time from the head of a request to the end of its answer, by route and status",
+                "op",
+                "code",
+                "source");
+        times.byRoute().forEach((label, route) -> {
+            for (RouteTimes.Series series : route.series()) {
+                String source = series.isFromPeer() ? "peer" : "client";
+                requests.add(series.times(), label, String.valueOf(series.status()), source);
+            }
+        });
+    }
+
+    private void readCertificates(MetricPage page, TlsReport tls) {
+        Metric expiry = page.gauge(
+                "registry_tls_certificate_expiry_seconds",
+                "Time until the last day of the certificate for clients (server) or for the Raft port (raft) begins;"
+                        + " negative afterwards",
+                "use");
+        tls.certificate().ifPresent(certificate -> expiry.add(secondsUntil(certificate.end()), "server"));
+        tls.raftEnd().ifPresent(end -> expiry.add(secondsUntil(end), "raft"));
+        page.gauge(
+                        "registry_tls_warnings",
+                        "Certificates in use that end soon, lack a name of this node, or whose new files were refused")
+                .add(tls.warnings().size());
+    }
+
+    private long secondsUntil(LocalDate day) {
+        return Duration.between(node.environment().wall().instant(), day.atStartOfDay(ZoneOffset.UTC).toInstant()).toSeconds();
+    }
+
+    private static void readHeap(MetricPage page, HeapBudget budget) {
+        page.gauge("registry_heap_budget_bytes", "Heap for all that callers can make the node keep; follows from -Xmx")
+                .add(budget.limitBytes());
+        Metric used =
+                page.gauge("registry_heap_share_used_bytes", "Estimated heap that a share of the budget uses", "share");
+        Metric capacity =
+                page.gauge("registry_heap_share_capacity_bytes", "Size to which that share can grow now", "share");
+        Metric refusals = page.counter("registry_heap_refusals_total", "Refusals because that share was full", "share");
+        for (Share share : Share.values()) {
+            used.add(budget.used(share), share.label());
+            capacity.add(budget.capacity(share), share.label());
+            refusals.add(budget.refusals(share), share.label());
+        }
     }
 }

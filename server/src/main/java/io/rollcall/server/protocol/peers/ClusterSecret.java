@@ -75,7 +75,7 @@ public final class ClusterSecret {
                 throw wrong(file, fault + "; make one with: " + HOW_TO_MAKE_ONE);
             }
             log.warn(
-                    "cluster-secret-file: {} {}. The node goes on with what the first release read: a line with its byte"
+                    "cluster-secret-file: {} {}. The node uses the secret as the first release read it: a line with its byte"
                             + " order mark. Give every node a new secret, made with: {}",
                     file,
                     fault,

@@ -41,9 +41,9 @@ final class PeerErrors {
                         ? "it answers https only (403): is the address to begin with https?"
                         : "the node there takes part in no cluster (403): does it have --peers and --cluster-secret-file?";
             case 404 -> "nothing is there for peers (404): is the address that of a node, of a version like this one?";
-            case 400 -> "it cannot read what was sent (400): do both run the same version?";
-            case 413 -> "what was sent is too large for it (413): is its limits.batch-kib lowered?";
-            case 408 -> "what was sent took too long to arrive (408)";
+            case 400 -> "it cannot read the request (400): do both run the same version?";
+            case 413 -> "the request is too large for it (413): is its limits.batch-kib lowered?";
+            case 408 -> "the request took too long to arrive (408)";
             default -> status >= 500 ? "it failed (" + status + "): its log says why" : "it answered " + status;
         };
     }

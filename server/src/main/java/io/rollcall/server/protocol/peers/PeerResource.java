@@ -76,7 +76,7 @@ public final class PeerResource implements DirectResource {
     }
 
     private PeerGate gate() {
-        return Objects.requireNonNull(gate, "a request came in where nobody is let in");
+        return Objects.requireNonNull(gate, "a node without a cluster secret accepted a request of a peer");
     }
 
     /** Starts a session. The sender is not authenticated yet, so it may send no body. */

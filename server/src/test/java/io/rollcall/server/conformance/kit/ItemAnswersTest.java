@@ -81,7 +81,7 @@ class ItemAnswersTest extends KitFixture {
     }
 
     @Test
-    void what_was_pulled_back_is_not_sent_on() {
+    void a_copy_from_a_409_is_not_sent_on() {
         registeredOnBothSides(shop);
 
         renewedWithConflict(shop.newer().note("newer").json());
@@ -121,7 +121,7 @@ class ItemAnswersTest extends KitFixture {
 
     @ParameterizedTest(name = "`{0}`")
     @ValueSource(strings = {"{}", "{\"instanceId\":7}", "{\"port\":\"none\",\"lastDirtyTimestamp\":\"soon\"}"})
-    void at_409_with_what_is_no_instance_ours_stays_and_goes_on(String entity) throws Exception {
+    void at_409_with_an_invalid_instance_the_local_copy_stays(String entity) throws Exception {
         registeredOnBothSides(shop);
 
         renewedWithConflict((ObjectNode) JSON.readTree(entity));

@@ -18,7 +18,7 @@ class PeerOutcomesTest extends KitFixture {
     
 
     @Test
-    void what_was_acknowledged_is_not_sent_again() {
+    void an_acknowledged_item_is_not_sent_again() {
         registeredOnBothSides(shop);
         peer.awaitAllSentBy(target);
 
@@ -50,7 +50,7 @@ class PeerOutcomesTest extends KitFixture {
     }
 
     @Test
-    void while_nobody_listens_nothing_is_lost() {
+    void no_item_is_lost_while_the_peer_is_down() {
         peer.stopsListening();
         target.register(shop);
         Sample other = Sample.up();
@@ -63,7 +63,7 @@ class PeerOutcomesTest extends KitFixture {
     }
 
     @Test
-    void what_has_waited_for_longer_than_its_renewal_interval_is_not_sent_any_more() {
+    void an_item_older_than_its_renewal_interval_is_dropped() {
         Sample brief = Sample.up().renewedEvery(1);
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(brief);
@@ -79,7 +79,7 @@ class PeerOutcomesTest extends KitFixture {
     }
 
     @Test
-    void what_was_given_up_is_repaired_by_the_next_heartbeat() {
+    void the_next_heartbeat_repairs_a_dropped_item() {
         Sample brief = Sample.up().renewedEvery(1);
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(brief);
@@ -129,7 +129,7 @@ class PeerOutcomesTest extends KitFixture {
                 "{\"responseList\":[7]}",
                 "{\"responseList\":[{\"statusCode\":\"fine\"}]}"
             })
-    void what_is_no_reply_is_no_acknowledgement_and_the_next_heartbeat_repairs_it_at_the_latest(String reply) {
+    void an_unreadable_reply_acknowledges_nothing_and_the_next_heartbeat_repairs_the_item(String reply) {
         peer.answersBatchesWith(okJson(reply));
         target.register(shop);
         peer.awaitAttempts(shop, 1);

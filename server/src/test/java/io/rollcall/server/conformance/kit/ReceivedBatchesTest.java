@@ -155,7 +155,7 @@ class ReceivedBatchesTest extends KitFixture {
     }
 
     @Test
-    void a_status_that_nobody_knows_is_answered_500_and_the_rest_is_carried_out() {
+    void an_unknown_status_is_answered_500_and_the_other_items_are_applied() {
         target.register(shop);
 
         target.batch(Item.statusUpdate(shop, "SIDEWAYS"), Item.cancel(shop)).assertCodes(500, 200);
@@ -247,7 +247,7 @@ class ReceivedBatchesTest extends KitFixture {
 
     @ParameterizedTest(name = "`{0}`")
     @ValueSource(strings = {"{", "no JSON", "[]", "{\"replicationList\":[{]}"})
-    void what_is_no_batch_is_answered_400(String body) {
+    void a_malformed_batch_is_answered_400(String body) {
         assertThat(target.postBatch(body).status()).isEqualTo(400);
     }
 

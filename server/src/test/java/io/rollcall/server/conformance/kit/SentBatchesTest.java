@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the batches that the target sends to an old server after changes by clients and operators. */
-@ConformanceKit(value = "3. What is sent to an old server", sending = true)
+@ConformanceKit(value = "3. Batches to an old server", sending = true)
 class SentBatchesTest extends KitFixture {
     private static final Set<String> ITEM_FIELDS =
             Set.of("appName", "id", "lastDirtyTimestamp", "overriddenStatus", "status", "instanceInfo", "action");

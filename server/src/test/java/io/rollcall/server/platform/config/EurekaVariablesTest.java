@@ -103,7 +103,7 @@ class EurekaVariablesTest {
                         "ignored: environment variable EUREKA_CLIENT_FETCH_REGISTRY; it is not needed",
                         "ignored: environment variable SERVER_ADDRESS; use bind",
                         "ignored: environment variable SPRING_SECURITY_USER_PASSWORD; use access.file, which rollcall"
-                                + " init writes; without it nobody has to log in",
+                                + " init writes; without it the node asks for no credentials",
                         "ignored: environment variable server.port; the environment variable SERVER_PORT already sets port",
                         "ignored, because Kubernetes sets them for a Service: EUREKA_SERVICE_HOST;"
                                 + " enableServiceLinks: false in the pod's spec leaves them out");

@@ -29,7 +29,7 @@ class ExposureTest {
                 "bind=0.0.0.0 insecure=true",
                 "bind=0.0.0.0" + SECURED
             })
-    void a_node_starts_if_nobody_can_reach_it_or_it_is_secured_or_insecure_is_set(String settings) {
+    void a_node_starts_on_loopback_or_secured_or_with_insecure(String settings) {
         assertThat(config(settings).get(Keys.PORT)).isEqualTo(8761);
     }
 
@@ -38,7 +38,7 @@ class ExposureTest {
             delimiter = '|',
             value = {
                 "bind=192.0.2.5|bind: 192.0.2.5 can be reached by others; 'rollcall init a=192.0.2.5' writes"
-                        + " certificates and secrets, or --insecure lets everybody in",
+                        + " certificates and secrets, or --insecure admits all callers",
                 "bind=0.0.0.0|'rollcall init a=HOST'",
                 "bind=0.0.0.0 access.file=access|others in the network can read secrets and data (no tls.key-file);"
                         + " close this, or permit it with --insecure",
@@ -47,7 +47,7 @@ class ExposureTest {
                 "bind=0.0.0.0 tls.required=false" + SECURED + "|clients may send secrets over plain HTTP",
                 "bind=0.0.0.0 raft.members=a@192.0.2.1:1,b@192.0.2.2:1" + SECURED + "|may write to the log"
             })
-    void another_node_is_refused_with_what_is_missing(String settings, String message) {
+    void an_exposed_node_is_refused_with_the_missing_keys(String settings, String message) {
         assertThatThrownBy(() -> config(settings))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(message)

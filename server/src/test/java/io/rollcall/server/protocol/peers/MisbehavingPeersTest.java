@@ -1,4 +1,5 @@
 package io.rollcall.server.protocol.peers;
+import org.junit.jupiter.api.BeforeAll;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -35,22 +36,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MisbehavingPeersTest {
     private static final String BATCH = PeerHeaders.BASE + "batch";
 
-    private final SigningPeer peer = new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> bytes("yes"));
+    private static final SigningPeer peer = new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> bytes("yes"));
 
     @AutoClose("stop")
-    private final WireMockServer server = new WireMockServer(
+    private static final WireMockServer server = new WireMockServer(
             wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(peer));
 
     @AutoClose
-    private final Receiver healthy = new Receiver((kind, message) -> bytes("healthy"));
+    private static final Receiver healthy = new Receiver((kind, message) -> bytes("healthy"));
 
     @AutoClose
     private final Sender sender = new Sender();
 
-    @BeforeEach
-    void start() {
-        server.start();
-    }
+    @BeforeAll
+ static void start() {
+ server.start();
+ }
+
+ @BeforeEach
+ void reset() {
+ server.resetAll();
+ peer.messages.clear();
+ }
 
     private void answers(ResponseDefinitionBuilder answer) {
         server.stubFor(post(urlEqualTo(BATCH)).willReturn(answer));

@@ -231,7 +231,7 @@ class PeerGateTest {
         assertRefused(PeerRefusal.NO_CREDENTIALS, gate.authenticate(put, BODY));
 
         assertThat(gate.authenticate(head, BODY))
-                .as("what was tried in vain used nothing up")
+                .as("a refused request uses up no number")
                 .isInstanceOf(PeerGate.Passed.class);
     }
 

@@ -217,7 +217,7 @@ class PeersOverHttpTest {
     void errors_of_the_receiver_are_reported_in_signed_answers() {
         assertFailed(
                 sender.send(receiver().port(), "garbage"),
-                "cannot read what was sent (400)",
+                "cannot read the request (400)",
                 "It says: this is?no batch");
         assertFailed(sender.send(receiver().port(), "fault"), "it failed (500)", "its log has the details");
         assertAnswered(sender.send(receiver().port(), "and on"), "batch says and on");

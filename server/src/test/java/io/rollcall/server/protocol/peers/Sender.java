@@ -82,7 +82,7 @@ public final class Sender implements AutoCloseable {
         try {
             return reply.get(1, TimeUnit.MINUTES);
         } catch (InterruptedException | ExecutionException | TimeoutException never) {
-            throw new AssertionError("nobody was told what came of it", never);
+            throw new AssertionError("the transport reported no result", never);
         }
     }
 

@@ -1,4 +1,5 @@
 package io.rollcall.server.protocol.v1;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -213,6 +214,7 @@ class WatchAcrossNodesTest {
     /** Random operations, broken links, restarts and clock changes, with watchers that reconnect to any node. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("system")
     void a_watcher_always_has_the_same_instances_as_its_node(long seed) {
         new Walk(seed).run();
     }

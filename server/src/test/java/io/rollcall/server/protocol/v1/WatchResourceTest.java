@@ -287,8 +287,8 @@ class WatchResourceTest {
         }
         for (int i = 0; i < 5; i++) {
             watch("").close();
-        }
-        Eventually.until(() -> node.watches.watchers() == 1);
+ }
+ node.time.passUntil(() -> node.watches.watchers() == 1);
         assertThat(stays.hasEnded()).isFalse();
     }
 

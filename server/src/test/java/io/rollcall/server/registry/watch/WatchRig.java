@@ -36,7 +36,7 @@ final class WatchRig {
         RegistryCore core = RegistryCore.create(
                 Config.of(Map.of()),
                 new NodeId("rig", START.toEpochMilli()),
-                new RegistryCore.Environment(wall, loop::nanos, new SplittableRandom(1), loop, loop),
+                new RegistryCore.Inputs(wall, loop::nanos, new SplittableRandom(1), loop, loop),
                 caller -> true,
                 () -> true);
         replica = core.replica();

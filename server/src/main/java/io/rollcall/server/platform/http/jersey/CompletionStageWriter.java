@@ -27,6 +27,6 @@ public final class CompletionStageWriter implements MessageBodyWriter<Completion
             MediaType mediaType,
             MultivaluedMap<String, Object> headers,
             OutputStream out) {
-        throw new IllegalStateException("a stage is no answer; what it is completed with is");
+        throw new IllegalStateException("a CompletionStage must be complete before it is written");
     }
 }

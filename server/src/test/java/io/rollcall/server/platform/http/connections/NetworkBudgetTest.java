@@ -243,7 +243,7 @@ class NetworkBudgetTest {
     }
 
     @Test
-    void small_answers_that_nobody_reads_stay_within_the_budget() throws IOException {
+    void small_unread_answers_stay_within_the_budget() throws IOException {
         start(32);
         registerLarge(1, 200_000);
         byte[] request = json("/eureka/apps/LARGE/large-0");

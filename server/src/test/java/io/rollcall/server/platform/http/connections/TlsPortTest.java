@@ -229,7 +229,7 @@ class TlsPortTest {
     }
 
     @Test
-    void a_second_handshake_within_a_connection_is_refused_and_holds_up_nobody() throws Exception {
+    void a_second_handshake_within_a_connection_is_refused_and_delays_no_other_client() throws Exception {
         try (LocalNode node = node(authority.issue("node"), Map.of())) {
             HttpTarget others = authority.at(node.port());
             for (int i = 0; i < 5; i++) {
