@@ -1,10 +1,4 @@
 package io.rollcall.server;
-import com.tngtech.archunit.ArchConfiguration;
-import static io.rollcall.server.ArchitectureRules.noCyclesAtAnyDepth;
-import static io.rollcall.server.ArchitectureRules.usesOnlyFeatures;
-import static io.rollcall.server.ArchitectureRules.independentPackagesIn;
-import static io.rollcall.server.ArchitectureRules.SERVER_GROUPS;
-import com.tngtech.archunit.lang.CompositeArchRule;
 
 import static io.rollcall.server.ArchitectureRules.EVERY_PACKAGE_IS_NULL_MARKED;
 import static io.rollcall.server.ArchitectureRules.NAMES_SAY_WHAT_A_CLASS_IS;
@@ -12,17 +6,23 @@ import static io.rollcall.server.ArchitectureRules.NOTHING_BELOW_KNOWS_THE_SERVE
 import static io.rollcall.server.ArchitectureRules.ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS;
 import static io.rollcall.server.ArchitectureRules.REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP;
 import static io.rollcall.server.ArchitectureRules.RESOURCES_HAVE_ONLY_FINAL_FIELDS;
+import static io.rollcall.server.ArchitectureRules.SERVER_GROUPS;
 import static io.rollcall.server.ArchitectureRules.TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE;
 import static io.rollcall.server.ArchitectureRules.WORKERS;
 import static io.rollcall.server.ArchitectureRules.importsOnlyBelow;
+import static io.rollcall.server.ArchitectureRules.independentPackagesIn;
 import static io.rollcall.server.ArchitectureRules.makesThreadsAndNothingElse;
+import static io.rollcall.server.ArchitectureRules.noCyclesAtAnyDepth;
 import static io.rollcall.server.ArchitectureRules.noCyclesIn;
 import static io.rollcall.server.ArchitectureRules.staysWithin;
+import static io.rollcall.server.ArchitectureRules.usesOnlyFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class ArchitectureTest {
                     "io.rollcall.server.planted");
 
     private static final String PROTOCOLS = "io.rollcall.server.protocol";
- private static final String CYCLE = "io.rollcall.server.planted.cycle";
+    private static final String CYCLE = "io.rollcall.server.planted.cycle";
 
     private static Map<String, ArchRule> rules() {
         Map<String, ArchRule> rules = new TreeMap<>();
@@ -68,7 +68,9 @@ class ArchitectureTest {
             rules.put(module + " stays within", staysWithin(module));
         }
         for (String module : List.of("client", "replication", "raft", "server")) {
-            rules.put(module + " has no cycle", CompositeArchRule.of(noCyclesAtAnyDepth(CODE.getPackage("io.rollcall." + module))));
+            rules.put(
+                    module + " has no cycle",
+                    CompositeArchRule.of(noCyclesAtAnyDepth(CODE.getPackage("io.rollcall." + module))));
         }
         rules.put("transport of Ratis", ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS);
         rules.put("nothing knows the server", NOTHING_BELOW_KNOWS_THE_SERVER);
@@ -112,9 +114,15 @@ class ArchitectureTest {
             }
             assertThat(reading)
                     .containsExactlyInAnyOrder(
-                            "AccessFilter.java", "AccessJournal.java", "HttpCallers.java", "PeerResource.java",
- // These send credentials.
- "HttpEurekaTransport.java", "HttpPeerTransport.java", "OutgoingSession.java", "PeerHeaders.java");
+                            "AccessFilter.java",
+                            "AccessJournal.java",
+                            "HttpCallers.java",
+                            "PeerResource.java",
+                            // These send credentials.
+                            "HttpEurekaTransport.java",
+                            "HttpPeerTransport.java",
+                            "OutgoingSession.java",
+                            "PeerHeaders.java");
         }
     }
 
@@ -149,7 +157,9 @@ class ArchitectureTest {
                         "replication.planted.StartsAThread",
                         "replication.planted.SpeaksHttp"),
                 of(noCyclesIn(CYCLE), CYCLE + ".one.One", CYCLE + ".two.Two", CYCLE + ".Root", CYCLE + ".below.Below"),
-                of(CompositeArchRule.of(noCyclesAtAnyDepth(PLANTED.getPackage("io.rollcall.server"))), CYCLE + ".one.One"),
+                of(
+                        CompositeArchRule.of(noCyclesAtAnyDepth(PLANTED.getPackage("io.rollcall.server"))),
+                        CYCLE + ".one.One"),
                 of(independentPackagesIn(CYCLE), CYCLE + ".one.One", CYCLE + ".two.Two"),
                 of(usesOnlyFeatures(CYCLE + ".one", CYCLE), CYCLE + ".two.Two"),
                 of(EVERY_PACKAGE_IS_NULL_MARKED, "planted.cycle.one.One"),

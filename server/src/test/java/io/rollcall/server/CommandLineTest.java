@@ -3,8 +3,8 @@ package io.rollcall.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.Features;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.Node;
-import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
@@ -151,7 +151,7 @@ class CommandLineTest {
     @Test
     @Tag("system")
     void serve_says_that_its_data_directory_has_persistent_entries() throws Exception {
-        try (RunningNode node = new RunningNode("data-dir=" + folder)) {
+        try (LocalNode node = LocalNode.inRealTime("data-dir=" + folder)) {
             node.putJson(
                             "/api/v1/instances/DB/db-1?ephemeral=false",
                             InstanceBody.up("DB", "db-1").json())

@@ -2,7 +2,7 @@ package io.rollcall.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.InstanceBody;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ class DocumentedStartsTest {
 
     @Test
     void insecure_alone_admits_all_callers_over_plain_http() {
-        try (RunningNode node = new RunningNode("bind=0.0.0.0", "insecure=true")) {
+        try (LocalNode node = LocalNode.inRealTime("bind=0.0.0.0", "insecure=true")) {
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "shop-1").json())
                     .expect(204);
             node.get("/eureka/apps/SHOP/shop-1").expect(200);

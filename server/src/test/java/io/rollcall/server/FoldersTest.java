@@ -1,10 +1,10 @@
 package io.rollcall.server;
-import java.nio.file.Path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +62,7 @@ class FoldersTest {
 
     @Test
     void no_two_classes_of_the_main_code_have_the_same_name() throws IOException {
-        assertThat(above(1, sources("main").stream().filter(Files::isRegularFile), Path::getFileName)).isEmpty();
+        assertThat(above(1, sources("main").stream().filter(Files::isRegularFile), Path::getFileName))
+                .isEmpty();
     }
 }

@@ -29,7 +29,6 @@ public final class Features {
             new DnsFeature(),
             new ConsulFeature(),
             new NacosFeature(),
-            
             new MetricsFeature());
 
     /** All configuration keys. */

@@ -53,8 +53,7 @@ public record RegistryCore(
             Loop watchLoop,
             long heapBytes) {
         /** With the heap of this process. */
-        public Inputs(
-                InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
+        public Inputs(InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
             this(wall, nanos, random, entryLoop, watchLoop, Runtime.getRuntime().maxMemory());
         }
     }

@@ -3,7 +3,7 @@ package io.rollcall.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,12 +20,12 @@ class NamespaceOptionTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private RunningNode start(String... settings) {
-        return new RunningNode(Stream.concat(Stream.of("data-dir=" + folder.resolve("data")), Stream.of(settings))
+    private LocalNode start(String... settings) {
+        return LocalNode.inRealTime(Stream.concat(Stream.of("data-dir=" + folder.resolve("data")), Stream.of(settings))
                 .toArray(String[]::new));
     }
 
-    private static void register(RunningNode node, String prefix, String id) {
+    private static void register(LocalNode node, String prefix, String id) {
         node.post(prefix + "/eureka/apps/SHOP", InstanceBody.up("SHOP", id).json())
                 .expect(204);
     }
@@ -36,13 +36,13 @@ class NamespaceOptionTest {
         return CommandRun.of(environment, line.replace("URL", at).split(" ", -1));
     }
 
-    private static CommandRun run(RunningNode node, String line) {
+    private static CommandRun run(LocalNode node, String line) {
         return run(Map.of(), node.url(), line);
     }
 
     @Test
     void commands_read_and_change_only_their_namespace() {
-        try (RunningNode node = start()) {
+        try (LocalNode node = start()) {
             register(node, "", "s-1");
             register(node, "/ns/dev", "s-1");
             register(node, "/ns/dev", "s-2");
@@ -72,7 +72,7 @@ class NamespaceOptionTest {
 
     @Test
     void a_persistent_entry_belongs_to_its_namespace_and_a_backup_has_all() {
-        try (RunningNode node = start()) {
+        try (LocalNode node = start()) {
             CommandRun stored = run(IN_DEV, node.url(), "register db --id db-1 --port 5432 --persistent");
             String file = folder.resolve("backup").toString();
 
@@ -86,7 +86,7 @@ class NamespaceOptionTest {
 
     @Test
     void import_and_diff_use_the_namespace_wherever_the_url_names_none() {
-        try (RunningNode node = start()) {
+        try (LocalNode node = start()) {
             register(node, "", "s-1");
 
             assertThat(run(node, "diff URL/ns/public URL --namespace dev").out())
@@ -113,7 +113,7 @@ class NamespaceOptionTest {
         assertThat(CommandRun.of(add.replace(" read ", " admin ").split(" ", -1))
                         .err())
                 .contains("only the roles read");
-        try (RunningNode node = start("access.file=" + folder.resolve("access"))) {
+        try (LocalNode node = start("access.file=" + folder.resolve("access"))) {
             String at = node.url().replace("//", "//team:" + secret + "@");
 
             assertThat(run(IN_DEV, at, "ls").code()).isZero();
@@ -123,7 +123,7 @@ class NamespaceOptionTest {
 
     @Test
     void a_wrong_namespace_is_refused_with_its_source() {
-        try (RunningNode node = start()) {
+        try (LocalNode node = start()) {
             assertThat(run(Map.of("ROLLCALL_NAMESPACE", "a/b"), node.url(), "ls")
                             .err())
                     .startsWith("rollcall: ROLLCALL_NAMESPACE: 'a/b' is not a namespace");

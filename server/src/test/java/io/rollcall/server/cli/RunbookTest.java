@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class RunbookTest {
     }
 
     /** Runs a line of the page, whose addresses have been replaced by those of running nodes. */
-    private static void run(String line, RunningNode node) {
+    private static void run(String line, LocalNode node) {
         List<String> words = List.of(line.split(" +", -1));
         if (words.get(0).equals("curl")) {
             node.get(URI.create(words.get(words.size() - 1)).getPath()).expect(200);
@@ -55,15 +55,15 @@ class RunbookTest {
     @Test
     void each_command_works(@TempDir Path folder) throws IOException {
         String access = new AccessList(folder).add("ops", "admin").path().toString();
-        try (RunningNode a = new RunningNode("name=a", "start.warm-up=0s");
-                RunningNode b = new RunningNode("name=b", "start.warm-up=0s");
-                RunningNode c = new RunningNode("name=c", "start.warm-up=0s")) {
+        try (LocalNode a = LocalNode.inRealTime("name=a", "start.warm-up=0s");
+                LocalNode b = LocalNode.inRealTime("name=b", "start.warm-up=0s");
+                LocalNode c = LocalNode.inRealTime("name=c", "start.warm-up=0s")) {
             String page = Files.readString(PAGE)
                     .replace("http://10.0.0.5:8761", a.url())
                     .replace("http://10.0.0.6:8761", b.url())
                     .replace("http://10.0.0.7:8761", c.url())
                     .replace("/etc/rollcall/access", access);
-            for (RunningNode node : List.of(a, b, c)) {
+            for (LocalNode node : List.of(a, b, c)) {
                 node.register(Instances.registered(Instances.up("ORDERS", "orders-1")));
             }
             List<String> lines =

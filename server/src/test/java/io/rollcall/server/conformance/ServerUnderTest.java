@@ -1,6 +1,6 @@
 package io.rollcall.server.conformance;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class ServerUnderTest {
     }
 
     private static EurekaUnderTest start(Map<String, String> settings) {
-        URI base = URI.create(new RunningNode(settings).serviceUrl());
+        URI base = URI.create(LocalNode.inRealTime(settings).serviceUrl());
         return () -> base;
     }
 }

@@ -2,7 +2,7 @@ package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The health check of the container image finds the port of the node wherever it was set. */
 class HealthcheckTest {
-    private static final RunningNode NODE = new RunningNode();
+    private static final LocalNode NODE = LocalNode.inRealTime();
 
     @TempDir
     Path folder = Path.of(".");

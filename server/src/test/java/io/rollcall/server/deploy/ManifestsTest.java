@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.Features;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.testkit.Eventually;
@@ -57,7 +57,7 @@ class ManifestsTest {
                 .flatMap(one -> one.findValuesAsText("path").stream())
                 .toList();
         assertThat(paths).contains("/health/live", "/health/ready", "/metrics");
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             paths.forEach(path -> node.get(path).expect(200));
         }
     }

@@ -3,7 +3,7 @@ package io.rollcall.server.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ class BackupGuideTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private RunningNode node(String data, String cluster) {
-        return new RunningNode(
+    private LocalNode node(String data, String cluster) {
+        return LocalNode.inRealTime(
                 "name=a", "data-dir=" + folder.resolve(data), "raft.cluster=" + cluster, "start.warm-up=0s");
     }
 
@@ -44,14 +44,14 @@ class BackupGuideTest {
 
     @Test
     void the_commands_of_the_page_work_one_after_the_other() {
-        try (RunningNode node = node("rollcall-data", "rollcall")) {
+        try (LocalNode node = node("rollcall-data", "rollcall")) {
             node.putJson(
                             ENTRY + "?ephemeral=false",
                             InstanceBody.up("DB", "db-1").json())
                     .expect(200);
             assertThat(run("save", node.url())).contains("Saved 1 entry");
         }
-        try (RunningNode other = node("other", "rollcall")) {
+        try (LocalNode other = node("other", "rollcall")) {
             assertThat(run("restore", other.url())).contains("Restored 1 entry.");
             other.get(ENTRY + "?consistent=true").expect(200);
         }
@@ -62,7 +62,7 @@ class BackupGuideTest {
                 .findFirst()
                 .orElseThrow()
                 .replace("raft.cluster: ", "");
-        try (RunningNode recovered = node("rollcall-data", cluster)) {
+        try (LocalNode recovered = node("rollcall-data", cluster)) {
             Eventually.until(
                     "the entry is there",
                     () -> recovered.get(ENTRY + "?consistent=true").status() == 200);

@@ -1,9 +1,7 @@
 package io.rollcall.server.hostile;
-import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class OverloadTest {
@@ -59,7 +58,7 @@ class OverloadTest {
         try (LocalNode node = new LocalNode("workers=1", "limits.queue=2", "limits.body-time=5m")) {
             register(node, "kept-1").expect(204);
             sendIncomplete(node.port(), batch, 30);
-            
+
             for (HttpConnection connection : many) {
                 connection.send(new byte[] {(byte) '}'});
             }
@@ -77,7 +76,7 @@ class OverloadTest {
                 }
             }
             assertThat(refused).isBetween(1, 29);
-            
+
             // The overload has ended, and the node works normally again.
             node.get(BadRequest.KEPT).expect(200);
         }

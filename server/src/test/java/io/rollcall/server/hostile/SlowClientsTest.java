@@ -1,4 +1,5 @@
 package io.rollcall.server.hostile;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -50,7 +51,7 @@ class SlowClientsTest {
 
     /** Connections that slow clients left must not delay this for the grace period, which exceeds the time of a test. */
     @AfterEach
- @Timeout(120)
+    @Timeout(120)
     void stop() throws IOException {
         clock.close();
         for (HttpConnection connection : slow) {
@@ -85,7 +86,6 @@ class SlowClientsTest {
                 quick.ask(registration).expect(204);
             }
         }
-        
     }
 
     /** Sends one byte every 50 ms on all slow connections until the test ends. */
@@ -125,7 +125,7 @@ class SlowClientsTest {
 
     @Test
     void a_chunked_body_whose_first_chunk_never_comes_is_answered_408() throws IOException {
- limitTime();
+        limitTime();
         byte[] head = BadRequest.post("application/json")
                 .header("Transfer-Encoding", "chunked")
                 .bytes();
@@ -140,12 +140,11 @@ class SlowClientsTest {
 
     @Test
     void connections_with_endless_heads_are_closed() throws IOException {
- limitTime();
+        limitTime();
         for (int i = 0; i < 20; i++) {
             open(0).trySending(RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: "));
         }
         dribble('x');
-        
 
         for (HttpConnection connection : slow) {
             assertThat(connection.rest()).isEmpty();
@@ -157,7 +156,7 @@ class SlowClientsTest {
     @Test
     @Tag("system")
     void a_slow_head_within_its_time_limit_does_not_affect_the_connection() throws IOException {
- limitTime();
+        limitTime();
         HttpConnection connection = open(0);
         for (int i = 0; i < 2; i++) {
             for (byte b : RawRequest.of("GET", BadRequest.KEPT).bytes()) {
@@ -172,7 +171,7 @@ class SlowClientsTest {
 
     @Test
     void an_endless_body_is_rejected_at_the_size_limit() throws Exception {
- limitTime();
+        limitTime();
         HttpConnection connection = open(0);
         connection.trySending(BadRequest.post("application/json")
                 .header("Transfer-Encoding", "chunked")

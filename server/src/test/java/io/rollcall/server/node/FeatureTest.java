@@ -49,7 +49,7 @@ class FeatureTest {
         }
     }
 
-    private final class Echo implements Feature {
+    private static final class Echo implements Feature {
         @Override
         public List<Key<?>> keys() {
             return List.of(PORT, OPEN);
@@ -104,7 +104,8 @@ class FeatureTest {
 
             @Override
             public void stopping() {
-                steps.add("stopping " + name + " " + HttpTarget.at(node.port()).get("/health/live").status());
+                steps.add("stopping " + name + " "
+                        + HttpTarget.at(node.port()).get("/health/live").status());
             }
 
             @Override
@@ -123,7 +124,8 @@ class FeatureTest {
     void a_second_port_has_its_own_routes_and_the_guards_of_the_main_port(@TempDir java.nio.file.Path folder) {
         AccessList callers = new AccessList(folder).add("reader", "read");
         try (LocalNode node = start("echo.port=0", "access.file=" + callers.path())) {
-            HttpTarget echo = HttpTarget.at(node.node.part(EchoPart.class).server().port());
+            HttpTarget echo =
+                    HttpTarget.at(node.node.part(EchoPart.class).server().port());
             String[] login = {"Authorization", AccessList.basic("reader")};
 
             assertThat(echo.get("/echo", login).expect(200).text()).isEqualTo("echo");
@@ -151,9 +153,10 @@ class FeatureTest {
 
     @Test
     void a_port_in_use_is_reported_with_its_key_and_closes_the_node() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            LocalNode.Setup setup =
-                    LocalNode.with("echo.port=" + taken.getLocalPort()).feature(noting("a")).feature(new Echo());
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            LocalNode.Setup setup = LocalNode.with("echo.port=" + taken.getLocalPort())
+                    .feature(noting("a"))
+                    .feature(new Echo());
 
             assertThatThrownBy(setup::start).hasMessageContaining("port " + taken.getLocalPort() + " (echo.port)");
             assertThat(steps).endsWith("close a");
@@ -164,7 +167,8 @@ class FeatureTest {
     void parts_stop_in_reverse_order_even_if_one_fails() {
         LocalNode.with().feature(noting("a")).feature(noting("b")).start().close();
 
-        assertThat(steps).containsExactly("start a", "start b", "stopping b 200", "stopping a 200", "close b", "close a");
+        assertThat(steps)
+                .containsExactly("start a", "start b", "stopping b 200", "stopping a 200", "close b", "close a");
     }
 
     @ParameterizedTest

@@ -1,5 +1,4 @@
 package io.rollcall.server.node;
-import io.rollcall.server.platform.config.Key;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -15,6 +14,7 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.HeapBudget;

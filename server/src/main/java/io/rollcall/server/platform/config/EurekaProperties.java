@@ -27,7 +27,9 @@ final class EurekaProperties {
             use("servertomcatthreadsmax", "workers"),
             use("servertomcataccesslog.*", "log.requests"),
             use("logginglevel.*", "log.level"),
-            use("springsecurity.*", "access.file, which rollcall init writes; without it the node asks for no credentials"),
+            use(
+                    "springsecurity.*",
+                    "access.file, which rollcall init writes; without it the node asks for no credentials"),
             use("eurekaclientserviceurl.*", "peers for Rollcall nodes, and eureka-peers for Eureka servers"),
             use("eurekaclienttls.*", "eureka-peers-certificates-file"),
             use("eurekaserverenableselfpreservation", "self-preservation.enabled"),

@@ -152,9 +152,8 @@ public final class Keys {
             file("raft.tls-key-file", "This member's private key (PKCS#8, PEM), for TLS between members.");
     public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE = file(
             "raft.tls-certificates-file", "Its certificate (PEM), followed by those that lead up to the trusted one.");
-    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE = file(
-            "raft.tls-trusted-file",
-            "Certificate (PEM) of the CA that signs only the members' certificates.");
+    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE =
+            file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates.");
     public static final Key<Duration> RAFT_ELECTION = add(
             Key.duration(
                     "raft.election-timeout",

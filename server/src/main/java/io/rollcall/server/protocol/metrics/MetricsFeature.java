@@ -20,17 +20,14 @@ public final class MetricsFeature implements Feature {
         HttpPorts http = node.http();
         return List.of(
                 new NodeMetrics(node),
-                new RegistryMetrics(core.entries(), node.reader()),
-                
+                new InstanceMetrics(core.entries(), node.reader()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
-                
                 new WatchMetrics(core.watches()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
                 new LimitMetrics(
                         core.replica().counters(), http.times(), core.watches(), http.connections(), node.access()),
-                
                 node::metrics,
                 new ProcessMetrics());
     }

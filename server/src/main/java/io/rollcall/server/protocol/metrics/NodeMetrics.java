@@ -57,7 +57,10 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     }
 
     private long secondsUntil(LocalDate day) {
-        return Duration.between(node.environment().wall().instant(), day.atStartOfDay(ZoneOffset.UTC).toInstant()).toSeconds();
+        return Duration.between(
+                        node.environment().wall().instant(),
+                        day.atStartOfDay(ZoneOffset.UTC).toInstant())
+                .toSeconds();
     }
 
     private static void readHeap(MetricPage page, HeapBudget budget) {

@@ -3,7 +3,7 @@ package io.rollcall.server.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
@@ -17,8 +17,8 @@ class ClusterCommandTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private RunningNode start(String name, int port, int peer) {
-        return new RunningNode(
+    private LocalNode start(String name, int port, int peer) {
+        return LocalNode.inRealTime(
                 "name=" + name,
                 "port=" + port,
                 "peers=http://127.0.0.1:" + peer,
@@ -26,13 +26,13 @@ class ClusterCommandTest {
                 "cluster-secret-file=" + RollcallProcess.secretFile(folder));
     }
 
-    private static String cluster(RunningNode node) {
+    private static String cluster(LocalNode node) {
         CommandRun run = CommandRun.of("cluster", "--at", node.url());
         assertThat(run.code()).as(run.err()).isZero();
         return run.out();
     }
 
-    private static void assertOnlyTheHomeKnowsTheRenewals(RunningNode home, RunningNode other) {
+    private static void assertOnlyTheHomeKnowsTheRenewals(LocalNode home, LocalNode other) {
         home.register(Instances.registered(Instances.up("SHOP", "s-1")));
         Eventually.until("the other node lists it", () -> other.find("SHOP", "s-1") != null);
 
@@ -44,13 +44,13 @@ class ClusterCommandTest {
         assertThat(instance("cancel", other)).contains("If its client runs, it will come back within 30s");
     }
 
-    private static String instance(String command, RunningNode node) {
+    private static String instance(String command, LocalNode node) {
         return CommandRun.of(command, "SHOP", "s-1", "--at", node.url()).out();
     }
 
     @Test
     void a_single_node_has_no_problem() {
-        try (RunningNode node = new RunningNode("name=a")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a")) {
             assertThat(cluster(node).lines())
                     .containsExactly(
                             "One node: the key peers names no other.",
@@ -69,13 +69,13 @@ class ClusterCommandTest {
     @Tag("system")
     void nodes_are_listed_with_their_links_and_a_missing_one_with_the_setting_to_look_at() {
         int port = Ports.free();
-        try (RunningNode b = start("b", 0, port)) {
+        try (LocalNode b = start("b", 0, port)) {
             Eventually.asserted(() -> assertThat(cluster(b))
                     .contains(
                             "- http://127.0.0.1:" + port + " does not answer node b: cannot connect",
                             "Look at the key peers of node b")
                     .containsPattern("(?m)^http://127.0.0.1:" + port + " +[?] +down$"));
-            try (RunningNode a = start("a", port, b.port())) {
+            try (LocalNode a = start("a", port, b.port())) {
                 Eventually.asserted(() -> assertThat(cluster(a))
                         .containsPattern("(?m)^b +0 +[0-9]+s ago +up to date$")
                         .containsPattern("(?m)^http://127.0.0.1:" + b.port() + " +b +up$")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.Main;
 import io.rollcall.server.cli.doctor.NodeReports;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.PrintWriter;
@@ -75,7 +75,7 @@ class RaftTableTest {
     void only_a_terminal_gets_text_and_not_if_it_asks_for_json() {
         Needs.file(Path.of("/proc"), "run this test on Linux");
         Needs.program("script", "apt-get install bsdutils");
-        try (RunningNode node = new RunningNode("name=a")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a")) {
             String status = "'%s' -XX:TieredStopAtLevel=1 %s raft status --at %s"
                     .formatted(TestProcess.javaHome("java"), Main.class.getName(), node.url());
             ProcessBuilder terminal =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class RecoverCommandTest {
     @Test
     void a_group_is_recovered_only_if_its_node_is_stopped_and_the_operator_confirms() throws IOException {
         Path data = folder.resolve("a");
-        try (RunningNode node = new RunningNode("name=a", "data-dir=" + folder, "start.warm-up=0s")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + folder, "start.warm-up=0s")) {
             node.putJson(
                             "/api/v1/instances/DB/db-1?ephemeral=false",
                             InstanceBody.up("DB", "db-1").json())

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
@@ -85,8 +85,8 @@ class DoctorCommandTest {
         Path secret = RollcallProcess.secretFile(folder);
         Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
         int portOfA = Ports.free();
-        try (RunningNode c = new RunningNode("name=c", "cluster-secret-file=" + secret);
-                RunningNode a = new RunningNode(
+        try (LocalNode c = LocalNode.inRealTime("name=c", "cluster-secret-file=" + secret);
+                LocalNode a = LocalNode.inRealTime(
                         "name=a",
                         "port=" + portOfA,
                         "peers=http://127.0.0.1:" + portOfA + "," + c.url(),
@@ -105,8 +105,8 @@ class DoctorCommandTest {
 
     @Test
     void two_nodes_with_one_name_are_found() {
-        try (RunningNode one = new RunningNode("name=a");
-                RunningNode other = new RunningNode("name=a")) {
+        try (LocalNode one = LocalNode.inRealTime("name=a");
+                LocalNode other = LocalNode.inRealTime("name=a")) {
             assertThat(atNodes(one.url() + "," + other.url()).out())
                     .contains("are both called a, so the older one takes no writes.", "name: a-2   (at one of them)");
         }
@@ -116,7 +116,7 @@ class DoctorCommandTest {
     void clocks_that_differ_by_more_than_the_configuration_allows_are_found() {
         WireMockServer late = new WireMockServer(0);
         late.start();
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             late.stubFor(get(anyUrl())
                     .willReturn(okJson(
                                     "{\"ready\":true,\"node\":\"late\",\"mesh\":{},\"configuration\":{},\"state\":\"NONE\"}")
@@ -137,7 +137,7 @@ class DoctorCommandTest {
         assertThat(unanswered.code()).isEqualTo(1);
         assertThat(unanswered.out()).contains("problem cannot connect to " + closed);
 
-        try (RunningNode node = new RunningNode(
+        try (LocalNode node = LocalNode.inRealTime(
                 "access.file=" + new AccessList(folder).add("ops", "operate").path())) {
             CommandRun refused = atNodes(node.url());
             assertThat(refused.code()).isEqualTo(2);

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.testkit.Ports;
@@ -31,10 +31,10 @@ class EurekaServerCheckTest {
 
     @Test
     void a_node_in_place_of_a_eureka_server_is_found_also_if_it_is_secured(@TempDir Path folder) {
-        try (RunningNode open = new RunningNode();
-                RunningNode secured = new RunningNode("access.file="
+        try (LocalNode open = LocalNode.inRealTime();
+                LocalNode secured = LocalNode.inRealTime("access.file="
                         + new AccessList(folder).add("ops", "operate").path())) {
-            for (RunningNode node : new RunningNode[] {open, secured}) {
+            for (LocalNode node : new LocalNode[] {open, secured}) {
                 assertProblem(
                         check(node.serviceUrl()),
                         "eureka-peers names a Rollcall node: " + node.serviceUrl(),

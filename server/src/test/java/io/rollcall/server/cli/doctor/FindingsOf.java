@@ -2,7 +2,7 @@ package io.rollcall.server.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.protocol.Finding;
 
@@ -12,7 +12,7 @@ final class FindingsOf {
 
     /** @param settings each of the form {@code key=value} */
     static Config config(String... settings) {
-        return Config.of(RunningNode.settings(settings));
+        return Config.of(LocalNode.settings(settings));
     }
 
     static void assertProblem(Check check, String what, String change) {

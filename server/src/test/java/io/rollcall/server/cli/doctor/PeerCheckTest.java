@@ -6,7 +6,7 @@ import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
@@ -58,7 +58,7 @@ class PeerCheckTest {
 
     @Test
     void a_node_with_another_secret_is_found() {
-        try (RunningNode node = new RunningNode("cluster-secret-file=" + secretFile)) {
+        try (LocalNode node = LocalNode.inRealTime("cluster-secret-file=" + secretFile)) {
             assertNoProblem(check(node.url()));
             greeting.close();
             greeting = greeting("another".repeat(5));
@@ -74,8 +74,8 @@ class PeerCheckTest {
     void http_in_place_of_https_is_found_and_the_other_way_round() {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         TestIdentity identity = authority.issue("node");
-        try (RunningNode plain = new RunningNode("cluster-secret-file=" + secretFile);
-                RunningNode secured = new RunningNode(
+        try (LocalNode plain = LocalNode.inRealTime("cluster-secret-file=" + secretFile);
+                LocalNode secured = LocalNode.inRealTime(
                         "cluster-secret-file=" + secretFile,
                         "tls.key-file=" + identity.key(),
                         "tls.certificates-file=" + identity.certificate())) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CancelCommandTest {
     @Test
     void an_instance_whose_client_runs_is_said_to_come_back() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300))));
 
             CommandRun run = CommandRun.of("cancel", "SHOP", "s-1", "--at", node.url());
@@ -31,7 +31,7 @@ class CancelCommandTest {
     @Test
     @Tag("system")
     void an_instance_that_no_longer_renews_stays_away() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60))));
             Eventually.until(() -> CommandRun.of("get", "SHOP", "s-1", "--at", node.url())
                     .out()

@@ -9,7 +9,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +36,7 @@ class DrainCommandTest {
 
     @Test
     void an_instance_is_taken_out_of_service() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
             node.get("/eureka/apps");
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
 import java.util.Map;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GetCommandTest {
     @Test
     void an_instance_is_shown_without_control_characters() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(
                     Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb"))));
 
@@ -35,7 +35,7 @@ class GetCommandTest {
 
     @Test
     void an_override_and_the_registered_status_are_both_shown() throws IOException {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
             node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
                     .expect(204);
@@ -52,7 +52,7 @@ class GetCommandTest {
 
     @Test
     void json_escapes_the_controls_that_its_syntax_permits() throws Exception {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             String sent = "\u009b31m\u007f\u202e";
             node.register(Instances.registered(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent))));
 
@@ -76,7 +76,7 @@ class GetCommandTest {
                 "SHOP|' '|2|no instance can have this name: Missing instanceId"
             })
     void an_unknown_or_impossible_name_is_explained(String app, String id, int code, String message) {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
 
             CommandRun run = CommandRun.of("get", app, id, "--at", node.url());

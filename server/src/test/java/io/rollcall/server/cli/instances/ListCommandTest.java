@@ -7,7 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -15,13 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListCommandTest {
-    private static void register(RunningNode node, String app, String id, InstanceStatus status) {
+    private static void register(LocalNode node, String app, String id, InstanceStatus status) {
         node.register(Instances.registered(Instances.up(app, id).withStatus(status)));
     }
 
     @Test
     void applications_are_listed_with_their_statuses_in_words() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             CommandRun empty = CommandRun.of("ls", "--at", node.url());
             register(node, "SHOP", "s-1", InstanceStatus.UP);
             register(node, "SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
@@ -41,7 +41,7 @@ class ListCommandTest {
 
     @Test
     void instances_are_listed_for_a_name_in_any_letter_case_with_spaces_and_quotes() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             register(node, "BOB'S \"SHOP\"", "s 1%2F", InstanceStatus.STARTING);
 
             CommandRun listed = CommandRun.of("ls", "bob's \"Shop\"", "--at", node.serviceUrl());
@@ -54,7 +54,7 @@ class ListCommandTest {
 
     @Test
     void an_ipv6_address_has_brackets_before_its_port() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true))));
 
             assertThat(CommandRun.of("ls", "six", "--at", node.url()).out()).contains("  [2001:db8::2]:8080  ");
@@ -72,7 +72,7 @@ class ListCommandTest {
 
     @Test
     void json_is_one_document() throws IOException {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             register(node, "SHOP", "s-1", InstanceStatus.UP);
 
             CommandRun all = CommandRun.of("ls", "--json", "--at", node.url());
@@ -91,7 +91,7 @@ class ListCommandTest {
 
     @Test
     void an_unknown_application_ends_with_1_and_the_name_that_was_meant() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             register(node, "ORDERS", "o-1", InstanceStatus.UP);
 
             CommandRun near = CommandRun.of("ls", "ODERS", "--at", node.url());

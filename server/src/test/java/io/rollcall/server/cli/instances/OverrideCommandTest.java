@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OverrideCommandTest {
     private static final String ID = "Bob's \"1\" %2F";
 
-    private static InstanceStatus status(RunningNode node) {
+    private static InstanceStatus status(LocalNode node) {
         var instance = node.find("SHOP", ID);
         return instance == null ? InstanceStatus.UNKNOWN : instance.status();
     }
@@ -21,7 +21,7 @@ class OverrideCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"out-of-service", "OUT_OF_SERVICE", " Out of service"})
     void a_status_is_set_in_any_spelling_and_removed_at_once(String typed) {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", ID)));
 
             CommandRun set = CommandRun.of("override", "shop", ID, typed, "--at", node.url());
@@ -38,7 +38,7 @@ class OverrideCommandTest {
 
     @Test
     void another_status_or_an_unknown_instance_changes_nothing() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", ID)));
 
             CommandRun wrong = CommandRun.of("override", "SHOP", ID, "offline", "--at", node.url());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
@@ -40,7 +40,7 @@ class RegisterCommandTest {
         return CommandProcess.start(arguments.toArray(String[]::new));
     }
 
-    private static boolean isRegistered(RunningNode node) {
+    private static boolean isRegistered(LocalNode node) {
         return node.find("SHOP", "s 1") != null;
     }
 
@@ -48,7 +48,7 @@ class RegisterCommandTest {
     @Tag("system")
     void an_instance_is_registered_until_the_command_is_stopped() {
         AccessList access = new AccessList(folder).add("shop", "register=SHOP").add("other", "register=OTHER");
-        try (RunningNode node = new RunningNode("access.file=" + access.path())) {
+        try (LocalNode node = LocalNode.inRealTime("access.file=" + access.path())) {
             String url = node.url().replace("//", "//shop:" + AccessList.secret("shop") + "@");
             try (TestProcess command = register(url, 8_000, "--metadata", "zone=a=b", "--host", "localhost")) {
                 Eventually.until(() -> isRegistered(node));
@@ -74,7 +74,7 @@ class RegisterCommandTest {
     @Tag("system")
     void a_program_is_registered_once_its_port_answers_and_gets_the_signal() {
         int port = Ports.free();
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             String[] program = {
                 "--",
                 TestProcess.javaHome("java"),
@@ -101,7 +101,7 @@ class RegisterCommandTest {
     @Tag("system")
     void the_instance_is_cancelled_when_the_program_ends_and_its_exit_code_is_passed_on() throws IOException {
         Path end = folder.resolve("end");
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             String script = "while [ ! -e '" + end + "' ]; do sleep 0.1; done; exit 7";
             try (TestProcess command = register(node.url(), 8_000, "--now", "--", "sh", "-c", script)) {
                 Eventually.until(() -> isRegistered(node));
@@ -125,7 +125,7 @@ class RegisterCommandTest {
 
     @Test
     void a_port_that_answers_before_the_program_starts_is_refused() throws IOException {
-        try (RunningNode node = new RunningNode();
+        try (LocalNode node = LocalNode.inRealTime();
                 ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = "" + other.getLocalPort();
 
@@ -139,7 +139,7 @@ class RegisterCommandTest {
 
     @Test
     void a_persistent_entry_is_stored_and_replaced_and_the_command_ends() {
-        try (RunningNode node = new RunningNode("data-dir=" + folder)) {
+        try (LocalNode node = LocalNode.inRealTime("data-dir=" + folder)) {
             String command = "register db --id db-1 --persistent --metadata zone=east --at " + node.url();
 
             CommandRun first = CommandRun.of((command + " --port 1 --host db.invalid --ip 10.0.0.7").split(" ", -1));
@@ -170,7 +170,7 @@ class RegisterCommandTest {
                 "register shop --id a --port 80 --at NODE -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             CommandRun run = CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1));
 
             assertThat(run.err()).hasLineCount(1).startsWith("rollcall: ").contains(message);

@@ -8,7 +8,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.TestProcess;
@@ -31,7 +31,7 @@ class WatchCommandTest {
 
     @Test
     void instances_of_the_named_applications_and_their_changes_are_printed() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(SHOP), Instances.registered(Instances.up("OTHER", "o-1")));
             try (TestProcess watch = CommandProcess.start("watch", "shop", "--at", node.url())) {
                 await(watch, "^[0-9:]{8}  SHOP  s-1  up$");
@@ -49,7 +49,7 @@ class WatchCommandTest {
     @Test
     void json_is_one_document_a_line_also_from_a_secured_node(@TempDir Path folder) throws IOException {
         AccessList access = new AccessList(folder).add("ops", "operate");
-        try (RunningNode node = new RunningNode("access.file=" + access.path())) {
+        try (LocalNode node = LocalNode.inRealTime("access.file=" + access.path())) {
             node.register(Instances.registered(SHOP));
             String url = node.url().replace("//", "//ops:" + AccessList.secret("ops") + "@");
             try (TestProcess watch = CommandProcess.start("watch", "--json", "--at", url)) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.server.Main;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class CommandsOnTheNetworkTest {
     void a_command_ignores_the_proxy_of_the_jvm(String arguments, @TempDir Path folder) throws IOException {
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 shop_registry_1\n");
         proxy.start();
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             List<String> command = new ArrayList<>(List.of(
                     "-Dhttp.proxyHost=127.0.0.1",
                     "-Dhttp.proxyPort=" + proxy.port(),

@@ -10,7 +10,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.JsonText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Output and exit codes of {@code rollcall diff}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiffCommandTest {
-    private final RunningNode ours = new RunningNode();
+    private final LocalNode ours = LocalNode.inRealTime();
     private final ListingServer theirs = new ListingServer();
 
     /** Events of a watch, one for each second. */

@@ -17,7 +17,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ class ImportCommandTest {
     private final ListingServer old = new ListingServer();
 
     @AutoClose
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = LocalNode.inRealTime();
 
     private CommandRun bring(String... options) {
         return CommandRun.of(
@@ -190,7 +190,7 @@ class ImportCommandTest {
 
     @Test
     void a_full_target_is_retried_and_then_reported() {
-        try (RunningNode small = new RunningNode("limits.instances=3")) {
+        try (LocalNode small = LocalNode.inRealTime("limits.instances=3")) {
             old.lists(IntStream.range(0, 50)
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));

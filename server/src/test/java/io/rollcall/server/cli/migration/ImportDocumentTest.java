@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,8 @@ class ImportDocumentTest {
 
     @Test
     void the_document_lists_what_was_imported() throws IOException {
-        try (RunningNode from = new RunningNode();
-                RunningNode to = new RunningNode()) {
+        try (LocalNode from = LocalNode.inRealTime();
+                LocalNode to = LocalNode.inRealTime()) {
             from.register(
                     Instances.registered(Instance.of("SHOP", "shop-1", "host", "10.0.0.1", new Port(8080, true))));
             String[] command = {"import", "--json", "--from", from.url(), "--to", to.url()};

@@ -17,7 +17,7 @@ import com.github.tomakehurst.wiremock.client.MappingBuilder;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import java.nio.file.Path;
 import java.util.Map;
@@ -87,7 +87,7 @@ class NacosImportTest {
         answers(CATALOG, "{'count':2,'serviceList':[{'name':'db','groupName':'PAY'}]}", "pageNo", "2");
         hosts("DEFAULT_GROUP@@Shop", WEB);
         hosts("PAY@@db", DATABASE);
-        try (RunningNode node = new RunningNode("data-dir=" + data)) {
+        try (LocalNode node = LocalNode.inRealTime("data-dir=" + data)) {
             CommandRun before = CommandRun.of("diff", url(), node.url());
             CommandRun run = CommandRun.of("import", "--from", url(), "--to", node.url());
             CommandRun again = CommandRun.of("import", "--from", url(), "--to", node.url());
@@ -111,7 +111,7 @@ class NacosImportTest {
     @Test
     void an_address_that_a_eureka_client_has_registered_is_the_same_instance() {
         hasShop(WEB);
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             node.register(
                     Instances.registered(Instance.of("SHOP", "shop-1", "shop.example", "10.0.0.1", new Port(80, true))
                             .withMetadata(Map.of("v", "8", "nacos.weight", "2"))));

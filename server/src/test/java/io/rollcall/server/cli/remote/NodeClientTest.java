@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
@@ -45,7 +45,7 @@ class NodeClientTest {
     @Test
     void the_next_node_is_asked_if_one_does_not_run_or_is_not_ready() {
         String closed = "http://127.0.0.1:" + Ports.free();
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             assertThat(CommandRun.of("ls", "--at", closed + ", " + node.url()).code())
                     .isZero();
             assertThat(ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url())
@@ -64,7 +64,7 @@ class NodeClientTest {
 
     @Test
     void a_url_may_lack_its_scheme_and_must_not_have_another_path() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             assertThat(CommandRun.of("ls", "--at", "127.0.0.1:" + node.port()).code())
                     .isZero();
             assertFailed(CommandRun.of("ls", "--at", node.url() + "/registry"), 2, "404: is it", "its URL right?");
@@ -118,7 +118,7 @@ class NodeClientTest {
         for (String name : List.of("ROLLCALL_AT", "ROLLCALL_TRUSTED_FILE", "ROLLCALL_CREDENTIALS_FILE")) {
             assertFailed(CommandRun.of(Map.of(name, ","), "ls"), 2, name);
         }
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             Map<String, String> variables = Map.of("ROLLCALL_AT", node.url(), "ROLLCALL_TRUSTED_FILE", "");
             assertThat(CommandRun.of(variables, "ls").code()).isZero();
         }
@@ -129,8 +129,8 @@ class NodeClientTest {
             throws Exception {
         AccessList access = new AccessList(folder).add("ops", "admin");
         Path file = Files.writeString(folder.resolve("credentials"), "ops:" + AccessList.secret("ops"));
-        try (RunningNode own = new RunningNode("access.file=" + access.path());
-                RunningNode foreign = new RunningNode("access.file=" + access.path())) {
+        try (LocalNode own = LocalNode.inRealTime("access.file=" + access.path());
+                LocalNode foreign = LocalNode.inRealTime("access.file=" + access.path())) {
             Map<String, String> variables =
                     Map.of("ROLLCALL_AT", own.url(), "ROLLCALL_CREDENTIALS_FILE", file.toString());
             String login = foreign.url().replace("//", "//ops:" + AccessList.secret("ops") + "@");
@@ -152,7 +152,7 @@ class NodeClientTest {
 
     @Test
     void the_words_of_other_tools_do_what_people_mean() {
-        try (RunningNode node = new RunningNode()) {
+        try (LocalNode node = LocalNode.inRealTime()) {
             Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
 
@@ -176,7 +176,7 @@ class NodeClientTest {
         AccessList access = new AccessList(folder).add("ops", "operate");
         String credentials = "ops:" + AccessList.secret("ops");
         Path file = Files.writeString(folder.resolve("credentials"), credentials + "\n");
-        try (RunningNode node = new RunningNode("access.file=" + access.path())) {
+        try (LocalNode node = LocalNode.inRealTime("access.file=" + access.path())) {
             String url = node.url();
 
             assertThat(CommandRun.of("ls", "--at", url, "--credentials-file", file.toString())

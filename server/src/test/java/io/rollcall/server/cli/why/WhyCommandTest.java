@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
@@ -40,7 +40,7 @@ class WhyCommandTest {
 
     @Test
     void an_override_and_a_cancel_are_explained_with_the_next_step() {
-        try (RunningNode node = new RunningNode("name=a")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a")) {
             node.register(Instances.registered(Instances.up("SHOP", "Bob's")));
             CommandRun.of("override", "shop", "Bob's", "out-of-service", "--at", node.url());
             CommandRun run = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
@@ -67,7 +67,7 @@ class WhyCommandTest {
 
     @Test
     void an_application_is_explained_by_the_instances_that_came_and_went() {
-        try (RunningNode node = new RunningNode("name=a")) {
+        try (LocalNode node = LocalNode.inRealTime("name=a")) {
             Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
             node.register(Instances.registered(Instances.up("SHOP", "s-1")));
             node.register(Instances.registered(Instances.up("SHOP", "s-2")));
@@ -99,8 +99,8 @@ class WhyCommandTest {
     @Test
     void every_node_is_asked_and_one_that_knows_the_instance_suffices() throws IOException {
         String closed = "http://127.0.0.1:" + Ports.free();
-        try (RunningNode a = new RunningNode("name=a");
-                RunningNode b = new RunningNode("name=b")) {
+        try (LocalNode a = LocalNode.inRealTime("name=a");
+                LocalNode b = LocalNode.inRealTime("name=b")) {
             b.register(Instances.registered(Instances.up("SHOP", "s-1").withStatus(InstanceStatus.DOWN)));
             String all = String.join(",", closed, a.url(), b.url());
 

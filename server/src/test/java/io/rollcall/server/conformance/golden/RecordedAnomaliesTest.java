@@ -3,7 +3,7 @@ package io.rollcall.server.conformance.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.RawHttp;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.net.URI;
 import org.junit.jupiter.api.AutoClose;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class RecordedAnomaliesTest {
     @AutoClose
-    private final RunningNode node = new RunningNode();
+    private final LocalNode node = LocalNode.inRealTime();
 
     private HttpAnswer replay(String name) {
         URI base = URI.create(node.serviceUrl());

@@ -26,8 +26,7 @@ class ItemAnswersTest extends KitFixture {
     }
 
     private void awaitNote(String note) {
-        peer.await(
-                "the target's copy says " + note, () -> target.note(shop).equals(note));
+        peer.await("the target's copy says " + note, () -> target.note(shop).equals(note));
     }
 
     // ---- 404 ---------------------------------------------------------------------------------------
@@ -76,7 +75,8 @@ class ItemAnswersTest extends KitFixture {
 
         renewedWithConflict(overridden);
 
-        peer.await("the override arrives", () -> target.field(shop, "overriddenStatus").equals("OUT_OF_SERVICE"));
+        peer.await("the override arrives", () -> target.field(shop, "overriddenStatus")
+                .equals("OUT_OF_SERVICE"));
         assertThat(target.field(shop, "status")).isEqualTo("OUT_OF_SERVICE");
     }
 

@@ -29,7 +29,9 @@ final class Kit implements AutoCloseable {
             // Samples carry the real time of day.
             VirtualTime time = new VirtualTime(Instant.now());
             peer = new OldPeer(0, time);
-            own = LocalNode.with("eureka-peers=" + peer.url(), "limits.instances=100000").on(time).start();
+            own = LocalNode.with("eureka-peers=" + peer.url(), "limits.instances=100000")
+                    .on(time)
+                    .start();
             time.passUntil(own.node::mayBeRead);
             target = new RegistryUnderTest(URI.create(own.serviceUrl()));
         } else {
@@ -69,9 +71,9 @@ final class Kit implements AutoCloseable {
     }
 
     private boolean receivesRegistration() {
- if (own != null) {
- return true;
- }
+        if (own != null) {
+            return true;
+        }
         Sample probe = Sample.up();
         target.register(probe);
         try {

@@ -1,4 +1,5 @@
 package io.rollcall.server.conformance.kit;
+
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -36,12 +37,12 @@ final class OldPeer implements AutoCloseable {
     private static final String NO_APPLICATIONS =
             "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
     /** Longer than the timeout of any sender. */
- private static final int TOO_LONG_MILLIS = 8_000;
+    private static final int TOO_LONG_MILLIS = 8_000;
 
- private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final int port;
- private final @Nullable VirtualTime time;
+    private final @Nullable VirtualTime time;
     private final List<Batch> batches = new CopyOnWriteArrayList<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Map<String, ItemAnswer> nextAnswers = new ConcurrentHashMap<>();
@@ -87,9 +88,9 @@ final class OldPeer implements AutoCloseable {
 
     /** Restores the default answers and forgets all instances and batches. */
     void startsAnew() {
- if (time != null) {
- time.expectNoAnswer(url -> false);
- }
+        if (time != null) {
+            time.expectNoAnswer(url -> false);
+        }
         recovers();
         nextAnswers.clear();
         held.clear();

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how the target continues after each possible answer to a whole batch. */
 @ConformanceKit(value = "4. What becomes of a batch, by its answer", sending = true)
 class PeerOutcomesTest extends KitFixture {
-    
 
     @Test
     void an_acknowledged_item_is_not_sent_again() {
@@ -35,10 +34,10 @@ class PeerOutcomesTest extends KitFixture {
     @Test
     void at_no_answer_in_time_the_batch_is_sent_again() {
         peer.fallsSilent();
- target.register(shop);
- peer.awaitAttempts(shop, 1);
- peer.recovers();
- peer.awaitHeld(shop);
+        target.register(shop);
+        peer.awaitAttempts(shop, 1);
+        peer.recovers();
+        peer.awaitHeld(shop);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -84,7 +83,8 @@ class PeerOutcomesTest extends KitFixture {
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(brief);
         target.register(shop);
-        peer.await("the other is given up", () -> peer.batches().stream().anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
+        peer.await("the other is given up", () -> peer.batches().stream()
+                .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
         peer.recovers();
         peer.awaitHeld(shop);
 

@@ -182,7 +182,7 @@ class LaterAnswersTest {
         assertThat(node.put("/slow/1").text()).startsWith("words");
 
         // A request that still counted would delay this for the grace period.
- node.close();
+        node.close();
     }
 
     @Test
@@ -212,7 +212,6 @@ class LaterAnswersTest {
     }
 
     @Test
-    
     void long_polls_do_not_use_the_workers_for_late_answers() {
         CountDownLatch done = new CountDownLatch(1);
         slow().occupyWriters(done);

@@ -3,13 +3,13 @@ package io.rollcall.server.protocol.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import org.junit.jupiter.api.Test;
 
 class StatusReportTest {
     @Test
     void a_node_describes_itself_on_its_status_page() {
-        try (RunningNode node = new RunningNode("name=one")) {
+        try (LocalNode node = LocalNode.inRealTime("name=one")) {
             JsonNode status = node.json("/eureka/status");
 
             assertThat(status.at("/instanceInfo/instanceId").textValue()).isEqualTo("one:" + node.port());

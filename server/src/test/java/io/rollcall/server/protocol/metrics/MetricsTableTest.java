@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares the table in docs/monitoring.md with the metrics. After a change of the metrics, generate the table again with
- * {@code mvn test -pl server -am -Dtest=MetricsTableTest 
+ * {@code mvn test -pl server -am -Dtest=MetricsTableTest
  * -Drollcall.write.docs=true}.
  */
 class MetricsTableTest {
@@ -26,7 +26,7 @@ class MetricsTableTest {
 
     private static String table() {
         StringBuilder table = new StringBuilder(HEAD);
- try (LocalNode node = LocalNode.withEveryFeature()) {
+        try (LocalNode node = LocalNode.withEveryFeature()) {
             AllMetrics.of(node).stream()
                     .filter(metric -> !isStandard(metric))
                     .forEach(metric -> table.append(row(metric)));

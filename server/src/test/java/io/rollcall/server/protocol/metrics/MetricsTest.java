@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
@@ -170,8 +169,8 @@ class MetricsTest {
     void two_nodes_of_a_cluster_have_metrics_that_promtool_accepts() throws IOException {
         String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
         int port = Ports.free();
-        try (RunningNode a = new RunningNode("name=a", secret, "peers=http://127.0.0.1:" + port);
-                RunningNode b = new RunningNode("name=b", secret, "port=" + port, "peers=" + a.url())) {
+        try (LocalNode a = LocalNode.inRealTime("name=a", secret, "peers=http://127.0.0.1:" + port);
+                LocalNode b = LocalNode.inRealTime("name=b", secret, "port=" + port, "peers=" + a.url())) {
             b.register(Instances.registered(Instances.up("SHOP", "s-1")));
             Eventually.until(() -> a.find("SHOP", "s-1") != null);
             Eventually.asserted(() -> {

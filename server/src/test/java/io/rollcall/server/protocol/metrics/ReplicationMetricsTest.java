@@ -27,8 +27,12 @@ class ReplicationMetricsTest {
     void each_write_and_renewal_counts_where_it_arrives_until_the_peer_is_gone(@TempDir Path folder) {
         String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
         int port = Ports.free();
-        try (LocalNode a = LocalNode.with("name=a", secret, "sync.timeout=1s", "peers=http://127.0.0.1:" + port).on(time).start();
-                LocalNode b = LocalNode.with("name=b", secret, "port=" + port, "peers=" + a.url()).on(time).start()) {
+        try (LocalNode a = LocalNode.with("name=a", secret, "sync.timeout=1s", "peers=http://127.0.0.1:" + port)
+                        .on(time)
+                        .start();
+                LocalNode b = LocalNode.with("name=b", secret, "port=" + port, "peers=" + a.url())
+                        .on(time)
+                        .start()) {
             for (LocalNode node : List.of(a, b)) {
                 time.passUntil(() -> ScrapedPage.of(node).sum("registry_replication_link_up") == 1);
             }

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 final class ScrapedCluster implements AutoCloseable {
     private static final int SIZE = 3;
 
-    private final List<RunningNode> nodes = new ArrayList<>();
+    private final List<LocalNode> nodes = new ArrayList<>();
 
     ScrapedCluster(Path folder) throws IOException {
         TestIdentity identity = TestAuthority.create(folder, "authority").issue("nodes");
@@ -34,7 +34,7 @@ final class ScrapedCluster implements AutoCloseable {
                 .map(port -> "http://127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
         for (int i = 0; i < SIZE; i++) {
-            nodes.add(new RunningNode(
+            nodes.add(LocalNode.inRealTime(
                     "name=n" + i,
                     "port=" + ports.get(i),
                     "peers=" + peers,
@@ -52,10 +52,10 @@ final class ScrapedCluster implements AutoCloseable {
 
     /** Registers a persistent entry, and an instance that a client watches, once all nodes are ready. */
     void use() {
-        for (RunningNode node : nodes) {
+        for (LocalNode node : nodes) {
             Eventually.until("a node is ready", () -> node.get("/health/ready").status() == 200);
         }
-        RunningNode node = nodes.get(0);
+        LocalNode node = nodes.get(0);
         // A busy machine may not store the first entry in time.
         Eventually.until(() -> node.putJson("/api/v1/instances/DB/db-1?ephemeral=false", InstanceBody.up("DB", "db-1"))
                         .status()
@@ -70,7 +70,7 @@ final class ScrapedCluster implements AutoCloseable {
     /** Scrapes all nodes, and returns the labels by the name of the samples that have them. */
     Map<String, Set<String>> labels() {
         Map<String, Set<String>> labels = new TreeMap<>();
-        for (RunningNode node : nodes) {
+        for (LocalNode node : nodes) {
             for (ScrapedPage.Sample sample : ScrapedPage.of(node).samples()) {
                 labels.computeIfAbsent(sample.name(), first -> new HashSet<>())
                         .addAll(sample.labels().keySet());
@@ -81,6 +81,6 @@ final class ScrapedCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(LocalNode::close);
     }
 }

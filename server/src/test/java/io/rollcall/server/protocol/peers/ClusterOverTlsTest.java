@@ -1,4 +1,5 @@
 package io.rollcall.server.protocol.peers;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -47,20 +48,22 @@ class ClusterOverTlsTest {
         List<HttpTarget> targets = new ArrayList<>();
         for (int port : ports) {
             nodes.add(LocalNode.with(
-                    "port=" + port,
-                    "name=n" + port,
-                    "peers=" + peers,
-                    "cluster-secret-file=" + secret,
-                    "tls.key-file=" + identity.key(),
-                    "tls.certificates-file=" + identity.certificate(),
-                    "tls.trusted-file=" + trusted).on(time).start());
+                            "port=" + port,
+                            "name=n" + port,
+                            "peers=" + peers,
+                            "cluster-secret-file=" + secret,
+                            "tls.key-file=" + identity.key(),
+                            "tls.certificates-file=" + identity.certificate(),
+                            "tls.trusted-file=" + trusted)
+                    .on(time)
+                    .start());
             targets.add(authority.at(port));
         }
         return targets;
     }
 
     @AfterEach
- void stop() {
+    void stop() {
         nodes.forEach(LocalNode::close);
     }
 
@@ -94,7 +97,7 @@ class ClusterOverTlsTest {
             assertThat(target.json("/api/v1/cluster").at("/mesh/whole").asBoolean())
                     .isTrue();
         }
-        }
+    }
 
     @Test
     void the_certificate_of_a_peer_found_by_a_dns_name_needs_that_name_but_no_address() throws Exception {
@@ -103,7 +106,7 @@ class ClusterOverTlsTest {
         nodes.get(0).register(Instances.registered(Instances.up("SHOP", "s-1")));
 
         time.passUntil("the write arrives", () -> nodes.get(1).find("SHOP", "s-1") != null);
-        }
+    }
 
     @Test
     void a_peer_with_a_certificate_of_a_foreign_authority_is_refused_with_the_cause() throws Exception {
@@ -121,5 +124,5 @@ class ClusterOverTlsTest {
                                 .at("/counters/tlsHandshakesFailed")
                                 .asInt()
                         > 0);
-        }
+    }
 }

@@ -1,5 +1,4 @@
 package io.rollcall.server.protocol.peers;
-import org.junit.jupiter.api.BeforeAll;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MisbehavingPeersTest {
     private static final String BATCH = PeerHeaders.BASE + "batch";
 
-    private static final SigningPeer peer = new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> bytes("yes"));
+    private static final SigningPeer peer =
+            new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> bytes("yes"));
 
     @AutoClose("stop")
     private static final WireMockServer server = new WireMockServer(
@@ -49,15 +50,15 @@ class MisbehavingPeersTest {
     private final Sender sender = new Sender();
 
     @BeforeAll
- static void start() {
- server.start();
- }
+    static void start() {
+        server.start();
+    }
 
- @BeforeEach
- void reset() {
- server.resetAll();
- peer.messages.clear();
- }
+    @BeforeEach
+    void reset() {
+        server.resetAll();
+        peer.messages.clear();
+    }
 
     private void answers(ResponseDefinitionBuilder answer) {
         server.stubFor(post(urlEqualTo(BATCH)).willReturn(answer));
@@ -263,7 +264,7 @@ class MisbehavingPeersTest {
         replies.forEach(Sender::await);
 
         // Each timeout is due now.
- sender.time.pass(Duration.ofMinutes(1));
- assertThat(sender.told).hasValue(20);
+        sender.time.pass(Duration.ofMinutes(1));
+        assertThat(sender.told).hasValue(20);
     }
 }

@@ -23,11 +23,11 @@ enum Misbehaviour {
     UNSIGNED;
 
     /** Whether only a timeout ends the request. */
- boolean takesLong() {
- return this == SILENT || this == DRIPPING || this == OVER_LONG;
- }
+    boolean takesLong() {
+        return this == SILENT || this == DRIPPING || this == OVER_LONG;
+    }
 
- ResponseDefinitionBuilder answer() {
+    ResponseDefinitionBuilder answer() {
         return switch (this) {
             case STATUS_500 -> aResponse().withStatus(500);
             case BUSY -> aResponse().withStatus(503).withHeader("Retry-After", "1");

@@ -106,7 +106,7 @@ class NativeLaneTest {
         nodes.time.pass(Duration.ofSeconds(10));
 
         long bytes = nodes.bytesOfThePair();
-        
+
         assertThat(bytes / 10.0).as("bytes a second, HTTP headers included").isBetween(500.0, 4_000.0);
     }
 

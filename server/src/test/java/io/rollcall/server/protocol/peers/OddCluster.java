@@ -1,4 +1,5 @@
 package io.rollcall.server.protocol.peers;
+
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +56,7 @@ public final class OddCluster implements AutoCloseable {
     private final Wiretap toHealthy = new Wiretap(0);
     private final Wiretap fromOdd = new Wiretap(0);
     public final VirtualTime time = new VirtualTime();
- private final VirtualTime.VirtualLoop loop = time.loop("odd");
+    private final VirtualTime.VirtualLoop loop = time.loop("odd");
     private final ExecutorService io = Executors.newFixedThreadPool(2);
     private final PeerReplicator oddReplicator;
     public final Replica odd;
@@ -71,7 +72,8 @@ public final class OddCluster implements AutoCloseable {
         odd = new Replica(
                 new NodeId("odd", time.millis()),
                 ReplicaSettings.DEFAULT,
-                time, time::nanos,
+                time,
+                time::nanos,
                 new DigestKey(3, 4),
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
@@ -101,12 +103,16 @@ public final class OddCluster implements AutoCloseable {
     }
 
     private LocalNode start(String name, Path secretFile, Wiretap other, Wiretap own) {
-        LocalNode started = LocalNode.with("limits.instances=10000", "cache-mib=0",
-                "name=" + name,
-                "sync.timeout=2s",
-                "cluster-secret-file=" + secretFile,
-                "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port()).on(time).start();
- own.leadTo(started.port());
+        LocalNode started = LocalNode.with(
+                        "limits.instances=10000",
+                        "cache-mib=0",
+                        "name=" + name,
+                        "sync.timeout=2s",
+                        "cluster-secret-file=" + secretFile,
+                        "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port())
+                .on(time)
+                .start();
+        own.leadTo(started.port());
         return started;
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SecuredNodesTest {
 
     private final VirtualTime time = new VirtualTime();
+
     @TempDir
     Path folder = Path.of(".");
 
@@ -63,7 +64,9 @@ class SecuredNodesTest {
         try (LocalNode node = LocalNode.with(secured).on(time).start()) {
             String url = node.serviceUrl().replace("//", "//beside:" + AccessList.secret("beside") + "@");
             // To the secured node, this one is a Eureka server.
-            try (LocalNode beside = LocalNode.with("eureka-peers=" + url, "eureka-peers-delay=20ms").on(time).start()) {
+            try (LocalNode beside = LocalNode.with("eureka-peers=" + url, "eureka-peers-delay=20ms")
+                    .on(time)
+                    .start()) {
                 register(beside, "Content-Type", "application/json");
                 time.passUntil(() -> node.find("SHOP", "s-1") != null);
                 assertThat(node.get("/eureka/apps").status()).isEqualTo(401);

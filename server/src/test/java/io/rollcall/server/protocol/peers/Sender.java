@@ -25,9 +25,9 @@ public final class Sender implements AutoCloseable {
     static final int MOST_ANSWER_BYTES = 1 << 20;
 
     /** A request times out only when the test moves this clock. */
- final VirtualTime time = new VirtualTime();
+    final VirtualTime time = new VirtualTime();
 
- private final VirtualTime.VirtualLoop loop = time.loop("sender");
+    private final VirtualTime.VirtualLoop loop = time.loop("sender");
     private final ExecutorService executor = Executors.newFixedThreadPool(2);
     private final HttpPeerTransport transport;
 

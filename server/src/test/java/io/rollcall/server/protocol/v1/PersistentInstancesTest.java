@@ -218,7 +218,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         node.replica.protocol().merge(List.of(new InstanceRecord(DB, version, stated, null, new Dot(peer, 1))));
 
         node.pass(Duration.ofSeconds(5));
- assertThat(node.replica.has(DB)).isTrue();
+        assertThat(node.replica.has(DB)).isTrue();
         assertThat(node.get(NATIVE).text()).contains("\"mode\":\"persistent\"");
 
         node.store.simulate(Fault.NONE);
@@ -250,7 +250,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         node.delete(NATIVE).expect(200);
         register(LocalNode.instance("DB", "db-2"), "?ephemeral=false").expect(204);
         node.pass(Duration.ofSeconds(5));
- assertThat(node.registry.get(DB)).isNull();
+        assertThat(node.registry.get(DB)).isNull();
     }
 
     // Requests of Eureka clients

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class SlowWatchersTest {
     /** Real time counts for watchers too. This exceeds what any machine needs for a test. */
- private static final Duration LAG = Duration.ofMinutes(5);
+    private static final Duration LAG = Duration.ofMinutes(5);
 
     private static final int QUICK = 3;
     /** A few dozen changes of this size fill all buffers of the system between two sockets. */

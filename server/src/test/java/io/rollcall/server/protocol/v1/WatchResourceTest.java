@@ -204,7 +204,7 @@ class WatchResourceTest {
         assertThat(refused.header("Retry-After")).isEqualTo("2");
         node.cancel(new InstanceKey("SHOP", "shop-1"));
         node.pass(Duration.ofSeconds(12));
- Eventually.until(() -> reader.comments() >= 2);
+        Eventually.until(() -> reader.comments() >= 2);
         assertThat(reader.shown()).hasSize(1);
         node.register("SHOP", "shop-1");
         node.register("SHOP", "shop-2");
@@ -287,8 +287,8 @@ class WatchResourceTest {
         }
         for (int i = 0; i < 5; i++) {
             watch("").close();
- }
- node.time.passUntil(() -> node.watches.watchers() == 1);
+        }
+        node.time.passUntil(() -> node.watches.watchers() == 1);
         assertThat(stays.hasEnded()).isFalse();
     }
 

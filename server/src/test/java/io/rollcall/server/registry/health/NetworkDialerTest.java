@@ -1,6 +1,4 @@
 package io.rollcall.server.registry.health;
-import io.rollcall.testkit.Eventually;
-import org.junit.jupiter.api.Tag;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -23,6 +21,7 @@ import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.config.checks.ExpectedCodes;
 import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -44,6 +43,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
@@ -23,15 +23,15 @@ class CheckedEntriesTest {
     Path directory = Path.of(".");
 
     @AutoClose
-    private RunningNode node;
+    private LocalNode node;
 
     @BeforeEach
     void start() {
         node = started();
     }
 
-    private RunningNode started() {
-        return new RunningNode(
+    private LocalNode started() {
+        return LocalNode.inRealTime(
                 "data-dir=" + directory,
                 "health.checks=DB: tcp interval=1s timeout=500ms unhealthy-after=2 healthy-after=1");
     }

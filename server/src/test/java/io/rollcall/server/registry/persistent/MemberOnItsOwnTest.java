@@ -13,7 +13,7 @@ import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.PeerSecurity;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -65,7 +65,7 @@ class MemberOnItsOwnTest {
     @Test
     void a_member_without_a_majority_still_shows_persistent_and_ephemeral_instances() throws IOException {
         commitInAGroupOfTwo();
-        try (RunningNode node = new RunningNode("name=a", "data-dir=" + directory)) {
+        try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + directory)) {
             Eventually.until(
                     "the persistent instance is readable",
                     () -> node.get("/eureka/apps/DB/db-1").status() == 200);
@@ -77,8 +77,8 @@ class MemberOnItsOwnTest {
         List<Member> members = commitInAGroupOfTwo();
         String list =
                 members.stream().map(one -> one.id() + "@" + one.address()).collect(Collectors.joining(","));
-        try (RunningNode node =
-                new RunningNode("name=a", "data-dir=" + directory, "raft.members=" + list, "start.warm-up=0s")) {
+        try (LocalNode node =
+                LocalNode.inRealTime("name=a", "data-dir=" + directory, "raft.members=" + list, "start.warm-up=0s")) {
             Eventually.until("ready", () -> node.get("/health/ready").status() == 200);
             JsonNode reasons = node.get("/health/ready").json().path("reasons");
             assertThat(reasons).hasSize(1);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.Drained;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.node.RunningNode;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.process.ClusterNetwork;
 import io.rollcall.server.process.ProxyNetwork;
 import io.rollcall.server.process.RollcallProcess;
@@ -38,7 +38,7 @@ class RollingDeployTest {
     private static final int INSTANCES = 2;
     private static final Duration WAIT = Duration.ofSeconds(15);
 
-    private static final List<RunningNode> nodes = new ArrayList<>();
+    private static final List<LocalNode> nodes = new ArrayList<>();
     private static final List<String> servers = new ArrayList<>();
     private static ProxyNetwork network;
 
@@ -54,7 +54,7 @@ class RollingDeployTest {
                             .map(other -> network.peer(name, other))
                             .toList());
 
-            RunningNode node = new RunningNode(
+            LocalNode node = LocalNode.inRealTime(
                     "name=" + name,
                     "port=" + network.port(name),
                     "peers=" + peers,
@@ -68,7 +68,7 @@ class RollingDeployTest {
 
     @AfterAll
     static void stop() {
-        nodes.forEach(RunningNode::close);
+        nodes.forEach(LocalNode::close);
         network.close();
     }
 
@@ -172,7 +172,7 @@ class RollingDeployTest {
 
             callers.awaitKnown(1);
             Eventually.until(() -> shop.calls() > calls + 10);
-            for (RunningNode node : nodes) {
+            for (LocalNode node : nodes) {
                 assertThat(node.node.registry().get(shop.key()))
                         .isNotNull()
                         .extracting(LiveInstance::overriddenStatus)

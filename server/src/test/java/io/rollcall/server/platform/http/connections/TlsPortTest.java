@@ -1,5 +1,4 @@
 package io.rollcall.server.platform.http.connections;
-import io.rollcall.server.platform.Environment.HttpTuning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
@@ -47,10 +47,10 @@ class TlsPortTest {
     }
 
     private static LocalNode node(TestIdentity identity, Map<String, String> more) {
- return setup(identity, more).start();
- }
+        return setup(identity, more).start();
+    }
 
- private static LocalNode.Setup setup(TestIdentity identity, Map<String, String> more) {
+    private static LocalNode.Setup setup(TestIdentity identity, Map<String, String> more) {
         Map<String, String> settings = new TreeMap<>(more);
         settings.put("tls.key-file", identity.key().toString());
         settings.put("tls.certificates-file", identity.certificate().toString());
@@ -67,8 +67,8 @@ class TlsPortTest {
                 .build();
     }
 
-    private static HttpResponse<String> send(
-            HttpClient client, LocalNode node, String method, String path, String body) throws Exception {
+    private static HttpResponse<String> send(HttpClient client, LocalNode node, String method, String path, String body)
+            throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + node.port() + path))
                 .timeout(Duration.ofSeconds(20))
                 .header("Content-Type", "application/json")
@@ -181,18 +181,18 @@ class TlsPortTest {
     @Test
     void half_a_handshake_is_cut_in_time_even_if_a_byte_arrives_now_and_then() throws Exception {
         Duration firstByte = Duration.ofSeconds(1);
- HttpTuning tuning = new HttpTuning(firstByte, HttpTuning.DEFAULT.stalledClient(), true);
- long begin = System.nanoTime();
- try (LocalNode node = setup(authority.issue("node"), Map.of()).tuning(tuning).start();
- HttpConnection half = new HttpConnection(node.port());
+        HttpTuning tuning = new HttpTuning(firstByte, HttpTuning.DEFAULT.stalledClient(), true);
+        long begin = System.nanoTime();
+        try (LocalNode node =
+                        setup(authority.issue("node"), Map.of()).tuning(tuning).start();
+                HttpConnection half = new HttpConnection(node.port());
                 HttpConnection silent = new HttpConnection(node.port());
                 BackgroundTasks drip = new BackgroundTasks(1)) {
- half.trySending(new byte[] {22, 3, 1, 2, 0, 1});
+            half.trySending(new byte[] {22, 3, 1, 2, 0, 1});
             drip.every(Duration.ofMillis(500), Duration.ZERO, () -> half.trySending((byte) 0));
             half.rest();
             silent.rest();
-            assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                    .isGreaterThan(firstByte.minusMillis(200));
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(firstByte.minusMillis(200));
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.node.RunningNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.AccessList;
@@ -116,8 +115,8 @@ class ContextPathTest {
         List<Integer> ports = Ports.free(2);
         String toA = "peers=http://127.0.0.1:" + ports.get(0);
         String toB = "peers=http://127.0.0.1:" + ports.get(1) + "/registry/";
-        try (RunningNode a = new RunningNode(BELOW_REGISTRY, secret, "name=a", "port=" + ports.get(0), toB);
-                RunningNode b = new RunningNode(BELOW_REGISTRY, secret, "name=b", "port=" + ports.get(1), toA)) {
+        try (LocalNode a = LocalNode.inRealTime(BELOW_REGISTRY, secret, "name=a", "port=" + ports.get(0), toB);
+                LocalNode b = LocalNode.inRealTime(BELOW_REGISTRY, secret, "name=b", "port=" + ports.get(1), toA)) {
             a.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "at-a"))
                     .expect(204);
             b.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "at-b"))

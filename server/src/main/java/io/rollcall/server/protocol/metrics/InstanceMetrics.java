@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The size of the registry by status and application. */
-record RegistryMetrics(PersistentEntries entries, RegistryReader reader) implements MetricGroup {
+record InstanceMetrics(PersistentEntries entries, RegistryReader reader) implements MetricGroup {
     /** With more applications, the metric that has a label for each would burden Prometheus. */
     private static final int MOST_APPLICATIONS = 1_000;
 
