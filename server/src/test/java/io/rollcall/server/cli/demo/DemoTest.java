@@ -158,4 +158,17 @@ class DemoTest {
         assertThat(replica.counters().of(ReplicationCounter.RENEWED_HOME)).isEqualTo(renewals);
         assertThat(loop.waiting()).isZero();
     }
+
+    @Test
+    void the_demo_says_when_it_stages_an_outage() {
+        demo.start();
+        loop.advance(Duration.ofSeconds(39));
+        assertThat(demo.outage()).isEmpty();
+
+        loop.advance(Duration.ofSeconds(11));
+        assertThat(demo.outage().orElseThrow()).matches("Staged outage: zone-. is cut off for another 20 s[.]");
+
+        loop.advance(Duration.ofSeconds(20));
+        assertThat(demo.outage()).isEmpty();
+    }
 }

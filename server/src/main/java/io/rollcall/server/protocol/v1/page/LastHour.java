@@ -8,12 +8,12 @@ import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.protocol.NodeContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 /**
  * Samples the node every five seconds, and keeps one hour. That is less than 100 KB whatever callers do, so it belongs to
@@ -21,7 +21,10 @@ import java.util.concurrent.atomic.LongAdder;
  */
 final class LastHour {
     static final Duration STEP = Duration.ofSeconds(5);
-    static final int MOST_SAMPLES = 721;
+    private static final int MOST_SAMPLES = 721;
+
+    /** Most clients renew every 30 s, so a rate over a shorter time would swing. */
+    private static final int STEPS_OF_A_RATE = 6;
 
     private final NodeContext node;
     private final Loop loop;
@@ -68,15 +71,10 @@ final class LastHour {
     }
 
     synchronized PageDocuments.Series series() {
-        List<PageDocuments.Point> points = new ArrayList<>();
-        Totals before = null;
-        for (Totals now : samples) {
-            if (before != null) {
-                points.add(point(before, now));
-            }
-            before = now;
-        }
-        return new PageDocuments.Series(points);
+        List<Totals> all = List.copyOf(samples);
+        return new PageDocuments.Series(IntStream.range(1, all.size())
+                .mapToObj(i -> point(all.get(Math.max(0, i - STEPS_OF_A_RATE)), all.get(i)))
+                .toList());
     }
 
     private static PageDocuments.Point point(Totals before, Totals now) {

@@ -103,7 +103,7 @@ final class PageDocuments {
      * The node at one moment.
      *
      * @param at milliseconds since the epoch
-     * @param renewals a minute since the point before, like {@code changes}
+     * @param renewals per minute in the last 30 s, like {@code changes}
      * @param lagMillis the age of the oldest write that a peer has not acknowledged
      */
     record Point(long at, Map<String, Integer> statuses, long renewals, long changes, long lagMillis) {}

@@ -83,20 +83,37 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void a_status_is_set_and_putting_back_restores_the_status_that_the_instance_reports() {
-        InstanceKey down = node.register(LocalNode.instance("ORDERS", "o-2").withStatus(InstanceStatus.DOWN));
-        look("#app=ORDERS&id=o-2");
+        look("#app=ORDERS&id=o-1");
 
         press("Set status");
         choose("Status", "STARTING");
-        seeCommand("override ORDERS o-2 STARTING");
+        seeCommand("override ORDERS o-1 STARTING");
         confirm();
-        see("#outcome", "o-2 is set to starting.");
-        assertThat(node.held(down).overriddenStatus()).isEqualTo(InstanceStatus.STARTING);
+        see("#outcome", "o-1 is set to starting.");
+        assertThat(status()).isEqualTo(InstanceStatus.STARTING);
+
+        node.register(onHost("ORDERS", "o-1", "host-1")
+                .withStatus(InstanceStatus.DOWN)
+                .withLastDirtyTimestamp(node.time.millis()));
+        press("Put back");
+        confirm();
+        see("#outcome", "o-1 has no override any more.");
+        assertThat(status()).isEqualTo(InstanceStatus.DOWN);
+    }
+
+    @Test
+    void an_instance_that_was_drained_while_it_was_down_is_up_again_when_it_says_so() {
+        InstanceKey down = node.register(LocalNode.instance("ORDERS", "o-2").withStatus(InstanceStatus.DOWN));
+        node.override(down, InstanceStatus.OUT_OF_SERVICE);
+        look("#app=ORDERS");
 
         press("Put back");
         confirm();
-        see("#outcome", "o-2 has no override any more.");
-        assertThat(node.held(down).status()).isEqualTo(InstanceStatus.DOWN);
+
+        see("#instances td.status", "Unknown", "Up");
+        node.put("/eureka/apps/ORDERS/o-2").expect(404);
+        node.register("ORDERS", "o-2");
+        see("#instances td.status", "Up", "Up");
     }
 
     @Test

@@ -42,7 +42,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         look("");
         see(APPLICATIONS, "STOCK", "SHOP", "APP2", "APP10");
         see("#applications td.health", "Unavailable", "Degraded", "Healthy", "Healthy");
-        see("#applications td.notes", "1 out of service · 1 override", "1 down", "", "");
+        see("#applications td.notes", "1 out of service (override)", "1 down", "", "");
         see("#summary", "5 instances in 4 applications · 2 in trouble");
         see(".notices > *");
 

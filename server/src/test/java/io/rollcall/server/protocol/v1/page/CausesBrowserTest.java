@@ -29,7 +29,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("o-1");
 
         read("#verdict", "It is not registered.", "it expired, because it had not renewed for 90 s");
-        see("#history td.event", "Expired", "Came");
+        see("#history td.event", "Expired", "Joined");
     }
 
     @Test
@@ -39,7 +39,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.put("/api/v1/instances/ORDERS/o-1/override?status=OUT_OF_SERVICE").expect(204);
         node.pass(Duration.ofSeconds(40));
         look("");
-        see("#applications td.notes", "1 out of service · 1 override");
+        see("#applications td.notes", "1 out of service (override)");
 
         press("ORDERS");
         press("o-1");
@@ -96,13 +96,13 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("Changes");
         node.put("/api/v1/instances/STOCK/s-1/override?status=DOWN").expect(204);
 
-        see("#changes td.event", "Override", "Expired", "Came", "Came");
+        see("#changes td.event", "Override", "Expired", "Joined", "Joined");
         read("#changes tbody tr:first-child", "STOCK", "s-1", "Was set to DOWN, by 127.0.0.1");
         choose("Events", "went");
         see("#changes td.id", "o-1");
         choose("Events", "");
         type("#search", "stock");
-        see("#changes td.event", "Override", "Came");
+        see("#changes td.event", "Override", "Joined");
     }
 
     @Test
@@ -119,6 +119,6 @@ class CausesBrowserTest extends HeadlessBrowserTest {
 
         see(".card:has(canvas) h2", "Instances", "Renewals", "Changes", "Replication lag");
         read("#plot-instances .u-legend", "Up1", "Down1", "Starting0");
-        read("#plot-renewals .u-legend", "Renewals12");
+        read("#plot-renewals .u-legend", "Renewals4");
     }
 }

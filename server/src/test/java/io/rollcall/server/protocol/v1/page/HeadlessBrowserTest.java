@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -98,13 +100,20 @@ abstract class HeadlessBrowserTest {
     }
 
     static void eventually(ThrowingRunnable assertion) {
-        Awaitility.await()
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(60))
-                .pollInSameThread()
-                .ignoreExceptionsInstanceOf(WebDriverException.class)
-                .atMost(Duration.ofSeconds(Long.getLong("page.wait", 120)))
-                .untilAsserted(assertion);
+        try {
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(60))
+                    .pollInSameThread()
+                    .ignoreExceptionsInstanceOf(WebDriverException.class)
+                    .atMost(Eventually.PATIENCE)
+                    .untilAsserted(assertion);
+        } catch (ConditionTimeoutException never) {
+            throw new AssertionError(
+                    never.getMessage() + "\n" + browser.getCurrentUrl() + " shows: "
+                            + element("body").getText().replace('\n', '|'),
+                    never);
+        }
     }
 
     /** Waits until the matching elements have exactly these texts. */

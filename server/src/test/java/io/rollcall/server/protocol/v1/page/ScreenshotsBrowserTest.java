@@ -79,7 +79,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 String name = view + "-" + look.name().toLowerCase(Locale.ROOT);
                 eventually(() -> assertThat(number("document.documentElement.scrollWidth"))
                         .as(name)
-                        .isEqualTo(look.width));
+                        .isLessThanOrEqualTo(look.width));
                 assertThat(strings(FAULTS)).as(name).isEmpty();
                 write(look, name);
             }

@@ -136,8 +136,10 @@ export function putBack(instance) {
     verb: "Put back",
     commands: [command("override", instance.app, instance.id, "none")],
     run: async () => {
-      // Without a value, the status would be UNKNOWN until the instance registers again.
-      await change("DELETE", `${status}?value=${(await read(path)).stated}`);
+      // An override replaces the registered status of an instance that is down. UNKNOWN makes it register again.
+      const { stated, overriddenStatus } = await read(path);
+      const isReplaced = stated === overriddenStatus && stated !== "UP";
+      await change("DELETE", `${status}?value=${isReplaced ? "UNKNOWN" : stated}`);
       drains.delete(path);
       return `${instance.id} has no override any more.`;
     },

@@ -29,18 +29,20 @@ const LEVELS = [
  */
 export function judge(name, instances, held, lost) {
   const statuses = Object.fromEntries(STATUSES.map((status) => [status, 0]));
-  let overridden = 0;
+  const overridden = { ...statuses };
   let kept = 0;
   for (const instance of instances) {
     statuses[instance.status]++;
-    if (instance.override !== null) overridden++;
+    if (instance.override !== null) overridden[instance.status]++;
     if (held.size > 0 && held.has(keyOf(instance))) kept++;
   }
   const expired = lost.filter(({ event }) => event === "EXPIRED").length;
   /** @type {[number, string][]} */
   const notes = [
-    ...STATUSES.slice(1).map((status) => /** @type {[number, string]} */ ([statuses[status], plain(status)])),
-    [overridden, overridden === 1 ? "override" : "overrides"],
+    ...STATUSES.flatMap((status) => /** @type {[number, string][]} */ ([
+      [status === "UP" ? 0 : statuses[status] - overridden[status], plain(status)],
+      [overridden[status], `${plain(status)} (override)`],
+    ])),
     [kept, "held"],
     [expired, "expired"],
     [lost.length - expired, "lost"],
@@ -72,7 +74,7 @@ export function raftProblems(raft) {
   const spare = members.length - missing.length - (Math.floor(members.length / 2) + 1);
   const gone = missing.length === 0 ? "" : `Raft cannot reach ${missing.join(", ")}. `;
   const found = [];
-  if (raft.state !== "RUNNING" || !raft.leader || spare < 0) {
+  if (raft.state !== "RUNNING" || !raft.leader || (spare < 0 && missing.length > 0)) {
     const why = raft.why ?? "the group has no leader with a majority";
     found.push(problem("bad", `Persistent entries cannot be changed: ${why}`, `${gone}See rollcall raft status.`));
   } else if (spare === 0 && members.length > 1) {

@@ -9,11 +9,15 @@ const INTERNAL_KEY = /^(@class$|rollcall\.)/;
 /** @param {string} host @param {number} port */
 const withPort = (host, port) => `${host.includes(":") ? `[${host}]` : host}:${port}`;
 
+/** Such keys compare far faster than a collator does, and keep the order of numbers. @param {string} text */
+const sortKey = (text) => text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(12, "0"));
+
 /** @param {EurekaInstance} sent */
 function fromEureka(sent) {
   const all = sent.metadata ?? {};
   const cloud = sent.dataCenterInfo?.metadata ?? {};
   const id = sent.instanceId || cloud["instance-id"] || sent.hostName;
+  const zone = all.zone ?? cloud["availability-zone"] ?? "";
   const ports = [sent.port, sent.securePort]
     .flatMap((port) => (String(port?.["@enabled"]) === "true" && port ? port.$ : []));
   /** @param {string} host */
@@ -28,13 +32,18 @@ function fromEureka(sent) {
     host: sent.hostName,
     ip: sent.ipAddr,
     addresses: addresses(sent.hostName),
-    zone: all.zone ?? cloud["availability-zone"] ?? "",
+    zone,
     mode: all["rollcall.ephemeral"] === "false" ? "persistent" : "ephemeral",
     vip: sent.vipAddress ?? "",
     homePage: sent.homePageUrl ?? "",
     statusPage: sent.statusPageUrl ?? "",
     registeredAt: sent.leaseInfo?.registrationTimestamp ?? 0,
     metadata,
+    order: {
+      name: sortKey(`${sent.app}\n${id}`),
+      address: sortKey(addresses(sent.hostName)[0]),
+      zone: sortKey(zone),
+    },
     text: [...searched, ...metadata.map((pair) => pair.join("="))].join("\n").toLowerCase(),
   };
 }
@@ -44,6 +53,10 @@ export const keyOf = ({ app, id }) => `${app}/${id}`;
 
 /** Orders `shop-2` before `shop-10`. */
 export const naturally = new Intl.Collator("en", { numeric: true }).compare;
+
+/** @param {keyof Instance["order"]} field @returns {(a: Instance, b: Instance) => number} */
+export const orderBy = (field) => (a, b) =>
+  a.order[field] < b.order[field] ? -1 : Number(a.order[field] > b.order[field]);
 
 export class Registry {
   /** @type {Map<string, Map<string, Instance>>} by application and id */

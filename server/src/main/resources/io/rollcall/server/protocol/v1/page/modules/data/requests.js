@@ -5,6 +5,10 @@ import { useEffect, useState } from "../lib/hooks.js";
 import { namespace, PUBLIC, ROOT } from "./address.js";
 
 const TIMEOUT_MILLIS = 8000;
+
+/** A change may wait for the election of a Raft leader. */
+const CHANGE_TIMEOUT_MILLIS = 30_000;
+
 const TOKEN = `rollcall-token ${ROOT}`;
 
 /** An event of the window: the page has changed something, so all documents should be read again. */
@@ -82,7 +86,7 @@ export async function change(method, path, { body, headers = {}, waitMillis = 0 
       method,
       body: body && JSON.stringify(body),
       headers: body ? { "Content-Type": "application/json", ...headers } : headers,
-      signal: AbortSignal.timeout(waitMillis + TIMEOUT_MILLIS),
+      signal: AbortSignal.timeout(waitMillis + CHANGE_TIMEOUT_MILLIS),
     });
     return await response.json().catch(() => null);
   } catch (failure) {

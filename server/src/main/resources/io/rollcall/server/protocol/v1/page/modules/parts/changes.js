@@ -10,7 +10,7 @@ import { card, foreign, quiet, state, table, usePages } from "./basics.js";
 
 /** The label, the tone and the kind of each event. @type {Record<string, [string, Tone, string]>} */
 const EVENTS = {
-  REGISTERED: ["Came", "good", "came"],
+  REGISTERED: ["Joined", "good", "came"],
   SHOWN: ["Back", "good", "came"],
   CANCELLED: ["Left", "plain", "went"],
   EXPIRED: ["Expired", "bad", "went"],

@@ -4,7 +4,7 @@ import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { drain, drainProgress, putBack } from "../data/actions.js";
 import { link, refine } from "../data/address.js";
-import { keyOf, naturally } from "../data/registry.js";
+import { keyOf, orderBy } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
 import { mayChange } from "../data/rights.js";
 import { duration, plain, printable } from "../data/words.js";
@@ -73,7 +73,7 @@ const metadata = (instance) => h("span", { class: "pairs" }, instance.metadata
 /** Those in trouble come first. @param {Instance} instance @param {World} world */
 const rank = (instance, world) =>
   ["DOWN", "UNKNOWN"].includes(instance.status) ? 0
-    : world.held.has(keyOf(instance)) ? 1
+    : world.held.size > 0 && world.held.has(keyOf(instance)) ? 1
       : instance.override !== null ? 2
         : instance.status === "UP" ? 4 : 3;
 
@@ -88,19 +88,17 @@ export function Instances({ instances, world, isOneApplication }) {
   /** @typedef {import("./basics.js").Column<Instance>} Column */
   /** @type {Column[]} */
   const columns = [
-    { title: "Instance", name: "name", order: (a, b) => naturally(a.id, b.id),
+    { title: "Instance", name: "name", order: orderBy("name"),
       cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
     { title: "Status", name: "status", order: (a, b) => rank(a, world) - rank(b, world),
       cell: (instance) => statusWithMarks(instance, world) },
-    { title: "Address", name: "address", order: (a, b) => naturally(a.addresses[0], b.addresses[0]),
+    { title: "Address", name: "address", order: orderBy("address"),
       cell: ({ addresses }) => foreign(addresses[0]) },
-    { title: "Zone", name: "zone", order: (a, b) => naturally(a.zone, b.zone),
+    { title: "Zone", name: "zone", order: orderBy("zone"),
       cell: ({ zone }) => (zone ? foreign(zone) : NONE) },
   ];
   const by = (isOneApplication && address.sort) || "status";
-  const byName = useMemo(
-    () => instances.toSorted((a, b) => (a.app === b.app ? naturally(a.id, b.id) : naturally(a.app, b.app))),
-    [instances]);
+  const byName = useMemo(() => instances.toSorted(orderBy("name")), [instances]);
   const ordered = useMemo(() => sorted(byName, columns, by), [byName, by, world.held]);
   const [shown, pages] = usePages(ordered, JSON.stringify(address));
   const leases = useLeases(isOneApplication ? shown : []);

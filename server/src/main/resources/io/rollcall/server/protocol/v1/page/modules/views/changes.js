@@ -7,7 +7,7 @@ import { empty, foreign, heading, pending, select, usePages } from "../parts/bas
 import { changeTable, kindOf } from "../parts/changes.js";
 import { searchField } from "../parts/filters.js";
 
-const KINDS = [["", "All events"], ["came", "Came"], ["went", "Went"], ["changed", "Changed"]];
+const KINDS = [["", "All events"], ["came", "Joined"], ["went", "Gone"], ["changed", "Changed"]];
 
 /** @param {{world: import("./shell.js").World}} props */
 export function RecentChanges({ world }) {

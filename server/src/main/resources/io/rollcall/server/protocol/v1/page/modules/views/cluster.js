@@ -58,7 +58,7 @@ function group(raft) {
   const members = raft.members ?? [];
   const worst = raftProblems(raft).sort((a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"))[0];
   const health = worst ? state(worst.tone, worst.tone === "bad" ? "Failing" : "At risk")
-    : members.length === 1 ? state("plain", "No spare member") : state("good", "Healthy");
+    : members.length <= 1 ? state("plain", "No spare member") : state("good", "Healthy");
   /** @type {import("../parts/basics.js").Column<RaftMember>[]} */
   const columns = [
     { title: "Member", name: "name", cell: ({ name, address }) => [foreign(name), " ", address && quiet(address)] },

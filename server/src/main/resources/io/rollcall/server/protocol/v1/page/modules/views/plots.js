@@ -15,11 +15,11 @@ import { card, empty, heading, pending, quiet } from "../parts/basics.js";
 const CHARTS = [
   { id: "plot-instances", title: "Instances", unit: "by status", lines: STATUSES.map((status) => (
     { label: capital(plain(status)), tone: toneOf(status), value: ({ statuses }) => statuses[status] ?? 0 })) },
-  { id: "plot-renewals", title: "Renewals", unit: "a minute, from clients of this node",
+  { id: "plot-renewals", title: "Renewals", unit: "per minute, from clients of this node",
     lines: [{ label: "Renewals", tone: "info", value: ({ renewals }) => renewals }] },
-  { id: "plot-changes", title: "Changes", unit: "a minute",
+  { id: "plot-changes", title: "Changes", unit: "per minute",
     lines: [{ label: "Changes", tone: "info", value: ({ changes }) => changes }] },
-  { id: "plot-lag", title: "Replication lag", unit: "ms until the slowest peer has a write",
+  { id: "plot-lag", title: "Replication lag", unit: "age in ms of the oldest write that a peer lacks",
     lines: [{ label: "Lag", tone: "info", value: ({ lagMillis }) => lagMillis }] },
 ];
 
