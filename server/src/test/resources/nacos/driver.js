@@ -12,8 +12,9 @@ const commands = {
   register: ({ service, group, instance }) => naming.registerInstance(service, instance, group),
   deregister: ({ service, group, instance }) => naming.deregisterInstance(service, instance, group),
   query: ({ service, group }) => naming.getAllInstances(service, group, '', false),
+  // Without clusters, this client subscribes only to DEFAULT.
   subscribe: ({ service, group }) =>
-    naming.subscribe({ serviceName: service, groupName: group }, (hosts) => {
+    naming.subscribe({ serviceName: service, groupName: group, clusters: 'DEFAULT,east' }, (hosts) => {
       events[service] = hosts;
     }),
   event: ({ service }) => events[service] ?? [],

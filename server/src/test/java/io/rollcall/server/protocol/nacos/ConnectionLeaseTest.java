@@ -70,7 +70,7 @@ class ConnectionLeaseTest {
     }
 
     @Test
-    void a_silent_client_is_asked_for_a_sign_of_life_and_then_loses_connection_and_lease() {
+    void a_silent_client_gets_a_detection_request_and_then_loses_connection_and_lease() {
         GrpcClient client = node.connect();
         client.register("orders", 1, "");
         node.pass(15);
@@ -89,7 +89,7 @@ class ConnectionLeaseTest {
     }
 
     @Test
-    void a_cancelled_instance_returns_only_when_its_client_is_heard_again() {
+    void a_cancelled_instance_returns_only_after_the_next_message_of_its_client() {
         GrpcClient client = node.connect();
         client.register("orders", 1, "'weight':2");
         node.local.cancel(key("orders", 1));

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.HttpTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,6 +152,14 @@ class HttpNamingTest {
                         .text())
                 .contains(message);
         assertThat(NODE.ids("WRONG")).isEmpty();
+    }
+
+    @Test
+    void a_namespace_in_the_path_is_refused_and_not_ignored() {
+        HttpAnswer answer =
+                HttpTarget.at(NODE.port()).send("POST", "/ns/dev/nacos/v1/ns/instance" + at("prefixed", 1), "");
+
+        assertThat(answer.expect(400).text()).contains("namespaceId");
     }
 
     @Test

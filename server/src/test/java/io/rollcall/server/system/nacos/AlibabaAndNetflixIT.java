@@ -2,11 +2,16 @@ package io.rollcall.server.system.nacos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Vips;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
@@ -107,13 +112,11 @@ class AlibabaAndNetflixIT {
     /** Cached lists would let the calls succeed without any node. So both must see a change, and keep their leases. */
     private void requireFreshLists(List<RollcallProcess> alive, int round) {
 
-        String marker =
-                "{\"ipAddr\":\"127.0.0.1\",\"hostName\":\"localhost\",\"port\":{\"$\":1},\"vipAddress\":\"marker\","
-                        + "\"app\":\"MARKER\",\"instanceId\":\"m" + round
-                        + "\",\"status\":\"UP\",\"dataCenterInfo\":{\"name\":\"MyOwn\"},"
-                        + "\"leaseInfo\":{\"durationInSecs\":3600}}";
+        Instance marker = Instances.up("marker", "m" + round)
+                .withLease(new LeaseTerms(30, 3_600))
+                .withVips(new Vips("marker", null));
         alive.get(0)
-                .post("/ns/" + NAMESPACE + "/eureka/apps/MARKER", "{\"instance\":" + marker + "}")
+                .post("/ns/" + NAMESPACE + "/eureka/apps/MARKER", InstanceBody.of(marker))
                 .expect(204);
         callUntil("both to see the new instance", () -> Stream.of(alibaba, netflix)
                 .allMatch(application -> application.get("/count/marker").text().equals("" + round)));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -92,10 +93,36 @@ class NacosClientsIT {
             if (node != null) {
                 sharesTheRegistryWithEureka(node, client, service);
             }
+            if (node != null && version.equals(NacosPrograms.NEWEST)) {
+                assertThat(RollcallProcess.run(
+                                "why",
+                                GROUP + "@@" + service,
+                                "127.0.0.1:" + ports.get(0),
+                                "--at",
+                                operatorUrl(node),
+                                "--namespace",
+                                NAMESPACE))
+                        .contains("A Nacos client registered it.", "over Nacos");
+            }
 
             client.kill();
             Eventually.asserted(() -> assertThat(portsOf(byHttp(service))).doesNotContain(ports.get(0)));
         }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void a_node_without_the_port_loads_only_the_class_with_the_key(@TempDir Path folder) {
+        try (RollcallProcess plain = new RollcallProcess("data-dir=" + folder)
+                .withJavaOptions("-Xlog:class+load:file=" + folder.resolve("classes"))
+                .started()) {
+            assertThat(plain.stop()).isZero();
+        }
+
+        assertThat(folder.resolve("classes"))
+                .content()
+                .contains("nacos.NacosFeature ")
+                .doesNotContain("nacos.NacosPart", "nacos.grpc.", "nacos.http.", "nacos.naming.", "NettyServerBuilder");
     }
 
     private void registersAndSubscribes(RealNacosClient client, String service) {
@@ -145,8 +172,7 @@ class NacosClientsIT {
     }
 
     private void sharesTheRegistryWithEureka(RollcallProcess rollcall, RealNacosClient client, String service) {
-        HttpTarget operator =
-                HttpTarget.of("http://ops:" + AccessList.secret("ops") + "@" + rollcall.address() + "/ns/" + NAMESPACE);
+        HttpTarget operator = HttpTarget.of(operatorUrl(rollcall) + "/ns/" + NAMESPACE);
         String application = "/" + GROUP + "@@" + service;
         String own = "/eureka/apps" + application + "/127.0.0.1:" + ports.get(0);
 
@@ -155,14 +181,16 @@ class NacosClientsIT {
         Eventually.until("the instance to return", () -> operator.get(own).status() == 200);
 
         JsonNode drain = operator.send(
-                        "POST",
-                        "/api/v1/instances" + application + "/127.0.0.1:" + ports.get(1) + "/drain?wait=15s",
-                        "")
+                        "POST", "/api/v1/instances" + application + "/127.0.0.1:" + ports.get(1) + "/drain?wait=2s", "")
                 .expect(200)
                 .json();
         assertThat(drain.path("watchers").asInt() + drain.path("behind").asInt())
                 .isPositive();
         awaitEvent(client, service, 0);
+    }
+
+    private static String operatorUrl(RollcallProcess rollcall) {
+        return "http://ops:" + AccessList.secret("ops") + "@" + rollcall.address();
     }
 
     private String instance(int index, String fields) {

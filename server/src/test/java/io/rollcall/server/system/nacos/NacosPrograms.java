@@ -33,13 +33,14 @@ final class NacosPrograms {
         try (Stream<Path> older = Files.list(Needs.file(BUILT.resolve("clients"), BUILD))) {
             return Stream.concat(
                             older.map(Path::toString).filter(jar -> jar.endsWith("-" + version + ".jar")),
-                            Stream.of(all.split(File.pathSeparator, -1)).filter(jar -> !isPartOfClient(Path.of(jar))))
+                            Stream.of(all.split(File.pathSeparator, -1)).filter(jar -> !isPartOfNewest(Path.of(jar))))
                     .collect(Collectors.joining(File.pathSeparator));
         }
     }
 
-    private static boolean isPartOfClient(Path jar) {
-        return jar.getFileName().toString().matches("(nacos-|logback-adapter|spring-).*");
+    /** Older clients need a Logback of their own time, and run without any. */
+    private static boolean isPartOfNewest(Path jar) {
+        return jar.getFileName().toString().matches("(nacos-|logback-|spring-).*");
     }
 
     /** Options that keep logs and caches out of the user's home, and send warnings to the output. */

@@ -135,7 +135,7 @@ public final class GrpcRequests {
         }
         return logins.byToken(session.origin(), payload.token()).thenCompose(login -> {
             sessions.loggedIn(session, login);
-            return handler.answer(session, Fields.parse(payload.body()), login.caller());
+            return handler.answer(session, Fields.parseRequest(payload.body()), login.caller());
         });
     }
 

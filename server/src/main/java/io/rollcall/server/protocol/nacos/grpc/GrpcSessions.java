@@ -32,13 +32,13 @@ public final class GrpcSessions {
     /** The interval at which {@link #tick} must be called. Idle clients send a health check as often. */
     public static final Duration TICK = Duration.ofSeconds(5);
 
-    /** After so many ticks without a message, the node stops renewing and asks for a sign of life. */
+    /** After so many ticks without a message, the node stops renewing and sends a detection request. */
     private static final int QUIET_TICKS = 2;
 
     private static final int SILENT_TICKS = 5;
     private static final int SETUP_TICKS = 2;
 
-    /** Heap of a connection with its stream, as measured, and what TLS adds. */
+    /** Estimated heap of a connection with its stream, and what TLS adds. */
     private static final int PLAIN_BYTES = 14_336;
 
     private static final int TLS_BYTES = 16_384;

@@ -30,7 +30,7 @@ final class Messages {
     static final byte[] ABILITIES = message(
             "SetupAckRequest", "\"abilityTable\":{\"supportPersistentInstanceByGrpc\":true},\"module\":\"internal\"");
 
-    /** Asks a silent client for a sign of life. No push has the id 0. */
+    /** Asks a silent client to answer. No push has the id 0. */
     static final byte[] DETECTION = message("ClientDetectionRequest", "\"requestId\":\"0\",\"module\":\"internal\"");
 
     /** Asks the client to move to another node of its list. */

@@ -40,6 +40,9 @@ public record Payload(String type, String token, byte[] body) {
     public static final MethodDescriptor<byte[], byte[]> STREAM =
             method("BiRequestStream/requestBiStream", MethodDescriptor.MethodType.BIDI_STREAMING);
 
+    /** Further values of a field are skipped. Clients send about ten headers. */
+    private static final int MAX_REPETITIONS = 100;
+
     private static final String TOKEN = "accessToken";
     private static final byte[] ABSENT = new byte[0];
 
@@ -94,7 +97,7 @@ public record Payload(String type, String token, byte[] body) {
         List<byte[]> values = new ArrayList<>(2);
         CodedInputStream in = CodedInputStream.newInstance(message);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (tag == (field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED) && values.size() < 100) {
+            if (tag == (field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED) && values.size() < MAX_REPETITIONS) {
                 values.add(in.readByteArray());
             } else if (!in.skipField(tag)) {
                 throw new IOException("a group ends that has not begun");

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.platform.http.guard.ClientAddress;
+import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -29,6 +30,9 @@ final class HttpRequests {
 
     /** Clients put the same parameter into the query or into a form, whatever type they declare for the body. */
     static Fields parameters(Request request, byte[] body) {
+        if (!ContextPath.namespace(request.getRequest()).isPublic()) {
+            throw new MalformedDocumentException("Nacos clients name the namespace in namespaceId, not in the path");
+        }
         String query = Objects.requireNonNullElse(request.getQueryString(), "");
         String[] pairs = (query + "&" + new String(body, UTF_8)).split("&", MAX_PARAMETERS + 1);
         if (pairs.length > MAX_PARAMETERS) {

@@ -126,9 +126,11 @@ public record NamingResource(Naming naming, ServiceListings listings, Logins log
                         NacosException.Code.INVALID, "udpPort " + udpPort + " is above " + Port.GREATEST);
             }
             // A datagram would show in plain text what TLS hides.
-            if (udpPort > 0 && !origin.isTls()) {
-                return completedFuture(listing(
-                        udp.subscribe(new InetSocketAddress(origin.address(), udpPort), query), UdpPush.CACHE_MILLIS));
+            Optional<ServiceListing> subscribed = udpPort > 0 && !origin.isTls()
+                    ? udp.subscribe(new InetSocketAddress(origin.address(), udpPort), query)
+                    : Optional.empty();
+            if (subscribed.isPresent()) {
+                return completedFuture(listing(subscribed.get(), UdpPush.CACHE_MILLIS));
             }
             pollers.polled(origin.address());
             return completedFuture(listing(listings.of(query), POLL_MILLIS));

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.http;
 
 import io.rollcall.client.wire.Json;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
 import io.rollcall.server.protocol.nacos.naming.ServiceQuery;
 import io.rollcall.server.protocol.nacos.push.PushChannel;
@@ -16,7 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPOutputStream;
@@ -36,6 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /** Pushes changes to HTTP clients as datagrams. These clients also poll, so a lost push only delays them. Thread-safe. */
 public final class UdpPush {
+    private static final Logger log = LoggerFactory.getLogger(UdpPush.class);
+
     /** The interval at which a subscriber polls, which renews its subscription. */
     static final int CACHE_MILLIS = 10_000;
 
@@ -66,18 +69,22 @@ public final class UdpPush {
     }
 
     /**
-     * Begins or renews a subscription, and returns the listing to answer with.
+     * Begins or renews a subscription, and returns the listing to answer with. Empty if a limit refuses it.
      *
-     * @param target must have the address that the request came from, or anybody could aim the node's traffic at others
+     * @param target must have the address that the request came from, or a caller could aim the node's traffic at others
      */
-    ServiceListing subscribe(InetSocketAddress target, ServiceQuery query) {
+    Optional<ServiceListing> subscribe(InetSocketAddress target, ServiceQuery query) {
         AtomicReference<ServiceListing> listing = new AtomicReference<>();
-        subscribers.compute(target, (unused, known) -> {
-            Subscriber subscriber = known == null || known.isClosed() ? hub.subscriber(new Target(target)) : known;
-            listing.set(subscriber.subscribe(query));
-            return subscriber;
-        });
-        return Objects.requireNonNull(listing.get());
+        try {
+            subscribers.compute(target, (unused, known) -> {
+                Subscriber subscriber = known == null || known.isClosed() ? hub.subscriber(new Target(target)) : known;
+                listing.set(subscriber.subscribe(query));
+                return subscriber;
+            });
+        } catch (NacosException limit) {
+            log.warn("a Nacos client polls without pushes: {}", limit.getMessage());
+        }
+        return Optional.ofNullable(listing.get());
     }
 
     /** Ends the subscriptions whose clients no longer poll. */
@@ -144,7 +151,6 @@ public final class UdpPush {
     }
 
     private final class Acknowledgements extends SimpleChannelInboundHandler<DatagramPacket> {
-        private static final Logger log = LoggerFactory.getLogger(UdpPush.class);
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket datagram) {

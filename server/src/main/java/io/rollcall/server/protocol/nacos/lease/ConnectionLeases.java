@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Decides what happens to the instances of connections that have ended. Thread-safe.
  *
  * <p>A client that moves closes its old connection first, and repeats its registrations up to 3 s later. The node
- * therefore waits before it cancels, and then cancels only what nobody has registered again. If many connections end
+ * therefore waits before it cancels, and then cancels only instances without a newer registration. If many connections end
  * together, the network or a proxy has probably failed. Their leases then run out instead, so that self-preservation
  * can hold them.
  */

@@ -22,6 +22,9 @@ import java.util.Map;
 public final class Fields {
     private static final ObjectMapper TREES = new ObjectMapper();
 
+    /** Enough for a batch of 5,000 instances. */
+    private static final int MAX_VALUES = 100_000;
+
     private final JsonNode object;
 
     private Fields(JsonNode object) {
@@ -30,6 +33,18 @@ public final class Fields {
 
     public static Fields parse(byte[] json) {
         return new Fields(Json.<JsonNode>readObject(json, TREES::readTree));
+    }
+
+    /** The same for a client's document. A tree of tiny values needs thirty times its bytes, so their number is limited. */
+    public static Fields parseRequest(byte[] json) {
+        int values = 0;
+        for (byte each : json) {
+            values += each == ',' || each == '{' || each == '[' ? 1 : 0;
+        }
+        if (values > MAX_VALUES) {
+            throw new MalformedDocumentException("the document has more than " + MAX_VALUES + " commas and brackets");
+        }
+        return parse(json);
     }
 
     public static Fields of(Map<String, String> parameters) {
@@ -88,7 +103,7 @@ public final class Fields {
             throw wrong(name, "a JSON object");
         }
         try {
-            return parse(value.textValue().getBytes(UTF_8));
+            return parseRequest(value.textValue().getBytes(UTF_8));
         } catch (MalformedDocumentException broken) {
             throw new MalformedDocumentException(name + ": " + broken.getMessage());
         }

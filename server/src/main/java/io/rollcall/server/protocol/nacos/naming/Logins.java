@@ -41,7 +41,7 @@ public final class Logins {
 
     public record Token(String text, Duration lifetime) {}
 
-    /** A node without an access file has no {@code access}, and admits everybody. */
+    /** A node without an access file has no {@code access}, and admits all clients. */
     public Logins(Config config, @Nullable AccessControl access, InstantSource wall, RandomGenerator random) {
         this.access = access;
         tokens = new AccessTokens(

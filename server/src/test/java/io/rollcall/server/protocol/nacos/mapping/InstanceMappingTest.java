@@ -191,6 +191,13 @@ class InstanceMappingTest {
     }
 
     @Test
+    void a_request_with_very_many_values_is_refused_before_it_fills_the_heap() {
+        byte[] json = ("{\"a\":[" + "{},".repeat(60_000) + "{}]}").getBytes(UTF_8);
+
+        assertThatThrownBy(() -> Fields.parseRequest(json)).hasMessageContaining("more than 100000");
+    }
+
+    @Test
     void parameters_may_have_metadata_in_both_forms() {
         for (String metadata : List.of("a=1,b=x=y", "{\"a\":1,\"b\":\"x=y\",\"c\":null}")) {
             assertThat(Fields.of(Map.of("metadata", metadata)).pairs("metadata"))
