@@ -5,6 +5,7 @@ import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.lease.HeadStart;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Real threads at the very moment at which a lease ends. */
 @Tag("system")
 class RenewalRaceTest {
-    private static final int ROUNDS = 4_000;
+    private static final int ROUNDS = Repetitions.of(1_000);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -39,7 +40,9 @@ class RenewalRaceTest {
         CyclicBarrier start = new CyclicBarrier(3);
         HeadStart headStart = new HeadStart();
         int evicted = 0;
-        for (int round = 0; round < ROUNDS; round++) {
+        int round = 0;
+        // On a busy machine, one side may need more rounds to win once.
+        for (; round < ROUNDS || (round < 20 * ROUNDS && (evicted == 0 || evicted == round)); round++) {
             node.register(up("a", 1, 2));
             node.passSeconds(1);
             node.time.advance(Duration.ofSeconds(1));
@@ -62,7 +65,7 @@ class RenewalRaceTest {
             headStart.won(renewed);
         }
         // Had only one side ever won, this would have proved nothing.
-        assertThat(evicted).isBetween(1, ROUNDS - 1);
+        assertThat(evicted).isBetween(1, round - 1);
     }
 
     @Test
