@@ -1,5 +1,6 @@
 package io.rollcall.server;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.TestProcess;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the arguments that the start script passes to the JVM. A script that prints them replaces the JVM. */
+@Tag("system")
 class StartScriptTest {
     private static final Path SCRIPT = Path.of("bin", "rollcall");
     private static final String SAYS =
