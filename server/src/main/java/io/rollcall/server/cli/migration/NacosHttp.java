@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class NacosHttp {
     private static final int MAX_ANSWER_BYTES = 64 << 20;
 
-    /** Nacos 3 may have only the second route. */
-    private static final List<String> LOGINS = List.of("v1/auth/users/login", "v3/auth/user/login");
+    /** Nacos 3 answers a wrong password with 500 at the second route, and earlier releases lack the first. */
+    private static final List<String> LOGINS = List.of("v3/auth/user/login", "v1/auth/users/login");
 
     /** Nacos answers so if its release lacks a route, or a setting has turned it off. */
     private static final Set<Integer> NO_ROUTE = Set.of(404, 405, 410, 501);

@@ -156,7 +156,7 @@ class NacosImportTest {
 
     @Test
     void each_request_has_the_token_and_the_namespace_in_its_spelling_and_only_the_login_has_the_password() {
-        nacos.stubFor(post("/nacos/v3/auth/user/login")
+        nacos.stubFor(post("/nacos/v1/auth/users/login")
                 .withRequestBody(equalTo("password=a%3Ab%26c&username=ops"))
                 .willReturn(okJson("{\"accessToken\":\"T\"}")));
         hasShop(WEB);
