@@ -121,6 +121,12 @@ class CatalogTest {
     }
 
     @Test
+    void the_path_can_name_the_namespace_too() {
+        assertThat(node.get("/ns/dev/v1/catalog/services").text()).isEqualTo("{\"shop\":[]}");
+        node.get("/ns/dev/v1/catalog/services?ns=test").expectProblem(400, "ns is test");
+    }
+
+    @Test
     void the_agent_names_the_data_center() {
         assertThat(node.get("/v1/agent/self").json().at("/Config/Datacenter").asText())
                 .isEqualTo("dc1");

@@ -1,0 +1,62 @@
+package io.rollcall.server.system.proxies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.rollcall.server.registry.routing.Backends;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.InstanceBody;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+
+/** An instance of the application ORDERS, which answers each call with its id. */
+final class Backend implements AutoCloseable {
+
+    final String id;
+    private final HttpServer server;
+
+    Backend(String id) throws IOException {
+        this.id = id;
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
+        server.createContext("/", exchange -> {
+            byte[] body = id.getBytes(StandardCharsets.UTF_8);
+            // The JDK's server closes idle connections, which would race with a proxy that reuses them.
+            exchange.getResponseHeaders().set("Connection", "close");
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        server.start();
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    void registerAt(HttpTarget node) {
+        InstanceBody body = InstanceBody.of(Backends.at("ORDERS", id, "127.0.0.1", port(), "traefik.enable=true"));
+        assertThat(node.putJson(path(), body)).matches(HttpAnswer::isGood);
+    }
+
+    /** Drains this instance. The node must count the proxies, which all call from one address. */
+    void drainAt(HttpTarget node) {
+        Eventually.asserted(() -> assertThat(node.post(path() + "/drain?wait=1s", "").expect(200).json().path("pollers").asInt())
+                .isPositive());
+    }
+
+    void cancelAt(HttpTarget node) {
+        assertThat(node.delete(path())).matches(HttpAnswer::isGood);
+    }
+
+    private String path() {
+        return "/api/v1/instances/ORDERS/" + id;
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

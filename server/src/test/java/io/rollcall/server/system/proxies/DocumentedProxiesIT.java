@@ -1,0 +1,158 @@
+package io.rollcall.server.system.proxies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.protocol.metrics.ScrapedPage;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each configuration of the manual, in front of one node. */
+@Tag("system")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DocumentedProxiesIT {
+
+    private final int dnsPort = Ports.free();
+    private final RollcallProcess node =
+            new RollcallProcess("dns.port=" + dnsPort, "consul.enabled=true", "proxies.restart-grace=0s");
+    private final Backend one = new Backend("one");
+    private final Backend two = new Backend("two");
+    private ProxyPrograms programs = new ProxyPrograms(Path.of("."));
+
+    DocumentedProxiesIT() throws IOException {}
+
+    @BeforeAll
+    void startNode(@TempDir Path folder) {
+        node.in(folder).started();
+    }
+
+    @BeforeEach
+    void register(@TempDir Path folder) {
+        programs = new ProxyPrograms(folder);
+        one.registerAt(node);
+    }
+
+    @AfterEach
+    void stopProgramsAndCancel() {
+        programs.close();
+        for (Backend backend : List.of(one, two)) {
+            node.delete("/api/v1/instances/ORDERS/" + backend.id + "/override");
+            node.delete("/api/v1/instances/ORDERS/" + backend.id);
+        }
+    }
+
+    @AfterAll
+    void stopNode() {
+        node.close();
+        one.close();
+        two.close();
+    }
+
+    private void assertFollows(RunningProxy proxy) {
+        proxy.awaitRoutesTo("one");
+        two.registerAt(node);
+        proxy.awaitRoutesTo("one", "two");
+        one.drainAt(node);
+        proxy.awaitRoutesTo("two");
+        two.drainAt(node);
+        proxy.awaitNoRoute();
+    }
+
+    @Test
+    void haproxy_follows_registrations_and_drains() throws IOException {
+        assertFollows(programs.haproxy(List.of(dnsPort)));
+    }
+
+    @Test
+    void nginx_with_srv_follows_registrations_and_drains() throws IOException {
+        assertFollows(programs.nginxWithSrv(dnsPort));
+    }
+
+    @Test
+    void caddy_follows_registrations_and_drains() throws IOException {
+        assertFollows(programs.caddy(dnsPort));
+    }
+
+    @Test
+    void traefik_follows_registrations_and_drains() throws IOException {
+        assertFollows(programs.traefik(node.port()));
+    }
+
+    @Test
+    void nginx_with_a_fixed_port_follows_a_drain() throws IOException {
+        RunningProxy nginx = programs.nginxWithA(dnsPort, one.port());
+        nginx.awaitRoutesTo("one");
+
+        one.drainAt(node);
+
+        nginx.awaitNoRoute();
+    }
+
+    @Test
+    void dig_finds_a_service_through_dnsmasq() throws IOException {
+        int forwarder = programs.dnsmasq(dnsPort).port();
+
+        assertThat(ProxyPrograms.dig(forwarder, "+short orders.service.rollcall A")).isEqualTo("127.0.0.1");
+        assertThat(ProxyPrograms.dig(forwarder, "nobody.service.rollcall A")).contains("status: NXDOMAIN");
+    }
+
+    @Test
+    void a_change_is_in_the_next_answer_to_dig() {
+        String srv = "+short orders.service.rollcall SRV";
+        assertThat(ProxyPrograms.dig(dnsPort, srv)).isEqualTo("1 1 " + one.port() + " 7f000001.addr.rollcall.");
+
+        two.registerAt(node);
+        one.drainAt(node);
+
+        assertThat(ProxyPrograms.dig(dnsPort, "+tcp " + srv)).isEqualTo("1 1 " + two.port() + " 7f000001.addr.rollcall.");
+    }
+
+    @Test
+    void prometheus_scrapes_the_instances_that_are_up() throws IOException {
+        two.registerAt(node);
+        node.put("/eureka/apps/ORDERS/one/status?value=DOWN").expect(200);
+
+        HttpTarget prometheus = HttpTarget.at(programs.prometheus(node.port()).port());
+
+        Eventually.until(() -> prometheus.get("/-/ready").isGood());
+        Eventually.asserted(() -> assertThat(prometheus.json("/api/v1/targets").at("/data/activeTargets"))
+                .extracting(target -> target.at("/labels/instance").asText())
+                .containsExactly("127.0.0.1:" + two.port()));
+    }
+
+    @Test
+    void haproxy_and_traefik_keep_their_servers_while_a_single_node_restarts(@TempDir Path folder) throws IOException {
+        int port = Ports.free();
+        try (RollcallProcess single =
+                new RollcallProcess("dns.port=" + port, "consul.enabled=true", "proxies.restart-grace=1h")) {
+            one.registerAt(single.in(folder).started());
+            List<RunningProxy> proxies = List.of(programs.haproxy(List.of(port)), programs.traefik(single.port()));
+            proxies.forEach(proxy -> proxy.awaitRoutesTo("one"));
+
+            single.restart();
+
+            // With empty answers, both would have dropped the server by then.
+            Eventually.asserted(() -> {
+                ScrapedPage page = ScrapedPage.of(single);
+                assertThat(page.sum("registry_dns_queries_total", "code", "SERVFAIL")).isGreaterThan(7);
+                assertThat(page.sum("registry_requests_seconds_count", "code", "503", "op", "GET /v1/catalog/services")).isPositive();
+            });
+            assertThat(single.instances().orElseThrow()).isEmpty();
+            proxies.forEach(proxy -> assertThat(proxy.answerers()).containsExactly("one"));
+            two.registerAt(single);
+            proxies.get(0).awaitRoutesTo("two");
+        }
+    }
+}

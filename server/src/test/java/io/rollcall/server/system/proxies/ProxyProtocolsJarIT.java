@@ -1,0 +1,81 @@
+package io.rollcall.server.system.proxies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.process.RollcallJar;
+import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.TestProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What DNS and the catalog mean for the jar, the demo and a rollback. */
+@Tag("system")
+class ProxyProtocolsJarIT {
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    @Test
+    void the_jar_does_not_replace_the_resolver_of_the_jvm() throws IOException {
+        Path jar = Needs.file(Path.of(System.getProperty("rollcall.jar", "target/rollcall.jar")), "mvn -DskipTests package");
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            assertThat(zip.stream().map(ZipEntry::getName))
+                    .isNotEmpty()
+                    .noneMatch(name -> name.matches(".*(InetAddressResolver|NameServiceDescriptor).*"));
+        }
+    }
+
+    @Test
+    void a_node_without_the_protocols_loads_only_their_settings() throws IOException {
+        try (RollcallProcess node = new RollcallProcess()) {
+            node.in(folder).withJavaOptions("-Xlog:class+load:file=classes.log").started();
+            node.get("/metrics").expect(200);
+            assertThat(node.stop()).isZero();
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("classes.log")))
+                .filteredOn(line -> line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
+                .isNotEmpty()
+                .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));
+        assertThat(folder.resolve("rollcall-data")).doesNotExist();
+    }
+
+    @Test
+    void the_dig_command_that_the_demo_prints_works() {
+        List<String> arguments = new ArrayList<>(RollcallJar.CURRENT.program());
+        arguments.addAll(List.of("demo", "--port", "0"));
+        try (TestProcess demo = TestProcess.javaIn(folder, arguments)) {
+            String command = demo.awaitLine(Pattern.compile("dig .*"), Eventually.PATIENCE).group();
+
+            Eventually.asserted(() -> assertThat(ProxyPrograms.dig(command)).contains(".addr.rollcall."));
+            assertThat(folder).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void the_previous_release_runs_on_a_data_directory_with_the_markers() {
+        try (RollcallProcess node = new RollcallProcess("dns.port=0", "consul.enabled=true")) {
+            node.in(folder).started();
+            node.putJson("/api/v1/instances/DB/db-1?ephemeral=false", InstanceBody.up("DB", "db-1")).expect(200);
+            assertThat(folder.resolve("rollcall-data").toFile().list())
+                    .containsExactlyInAnyOrder("rollcall", "rollcall+dns", "rollcall+consul");
+
+            node.without("dns.port", "consul.enabled").of(RollcallJar.PREVIOUS).restart();
+
+            assertThat(node.shows("db-1")).isTrue();
+            node.putJson("/api/v1/instances/DB/db-2?ephemeral=false", InstanceBody.up("DB", "db-2")).expect(200);
+        }
+    }
+}
