@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.dns;
 
 import java.nio.ByteBuffer;
-import java.util.BitSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.xbill.DNS.Header;
@@ -37,7 +36,6 @@ final class ResponseWriter {
     /** The addresses of SRV targets, which follow all SRV records. */
     private final ByteBuffer additional;
 
-    private final BitSet hosts = new BitSet();
     private final RandomGenerator random;
     private final boolean marksTruncation;
 
@@ -123,17 +121,16 @@ final class ResponseWriter {
     }
 
     /**
-     * Adds as many SRV records as fit together with the addresses of their targets. HAProxy sends a query of its own for
-     * each address that is missing.
+     * Adds as many SRV records as fit, each with the address of its target. Several ports of one host repeat the address:
+     * HAProxy pairs each address with one SRV record, and uses only one of a host's other ports.
      */
     void answerServices(List<ServiceRecords.Srv> ring, int first) {
-        hosts.clear();
         // Where "addr.DOMAIN" is written; 0 until a pointer can reach it.
         int suffix = 0;
         for (int i = 0; i < ring.size(); i++) {
             ServiceRecords.Srv srv = ring.get((first + i) % ring.size());
             byte[] record = srv.record();
-            byte[] address = hosts.get(srv.host()) ? null : srv.address();
+            byte[] address = srv.address();
             int target = out.position() + 2 + BEFORE_TARGET;
             int label = 1 + record[BEFORE_TARGET];
             // The owner of the address: a pointer, or its first label and a pointer, or the whole name.
@@ -149,7 +146,6 @@ final class ResponseWriter {
                 }
                 additional.put(address);
                 additionals++;
-                hosts.set(srv.host());
                 if (suffix == 0 && target + label <= MAX_POINTER) {
                     suffix = target + label;
                 }

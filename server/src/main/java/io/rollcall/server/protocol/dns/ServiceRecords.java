@@ -41,7 +41,7 @@ final class ServiceRecords {
 
     /** An SRV record, and the address record of its target, unless the target is a host name. */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    record Srv(int position, byte[] record, int host, byte @Nullable [] address) {}
+    record Srv(int position, byte[] record, byte @Nullable [] address) {}
 
     /** A host with the weight of each of its ports. */
     private record Host(@Nullable InetAddress address, Map<Integer, Double> weights) {}
@@ -78,7 +78,6 @@ final class ServiceRecords {
                 .flatMap(host -> host.weights.values().stream())
                 .mapToDouble(Double::doubleValue)
                 .summaryStatistics();
-        int number = 0;
         for (Map.Entry<Name, Host> named : hosts.entrySet()) {
             InetAddress address = named.getValue().address;
             if (address == null) {
@@ -93,9 +92,8 @@ final class ServiceRecords {
                         ? 1
                         : (int) Math.max(1, Math.round(HEAVIEST * port.getValue() / weights.getMax()));
                 byte[] record = domain.service(weight, port.getKey(), named.getKey());
-                services.add(new Srv(mix(hash + port.getKey()), record, number, additional));
+                services.add(new Srv(mix(hash + port.getKey()), record, additional));
             }
-            number++;
         }
         services.sort(Comparator.comparingInt(Srv::position));
         if (!a.isEmpty() || !aaaa.isEmpty()) {

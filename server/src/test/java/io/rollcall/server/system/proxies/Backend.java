@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import java.io.IOException;

@@ -100,7 +100,8 @@ final class ProxyPrograms implements AutoCloseable {
                 .map(kind -> kind + "_temp_path " + folder + "/" + kind + ";")
                 .collect(Collectors.joining());
         String http = block.replace("listen 8000", "listen 127.0.0.1:" + port).replace(DNS, "127.0.0.1:" + dnsPort);
-        String text = "daemon off; pid " + folder + "/nginx.pid; error_log stderr; events {}\nhttp { access_log off; "
+        // nginx ignores the user unless root starts it. Its default user has no group on Debian.
+        String text = "daemon off; user root; pid " + folder + "/nginx.pid; error_log stderr; events {}\nhttp { access_log off; "
                 + folders + "\n" + http + "}\n";
         return start(port, program, "-e", "stderr", "-c", write("nginx.conf", text));
     }
