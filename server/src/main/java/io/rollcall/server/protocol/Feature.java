@@ -17,7 +17,7 @@ import java.util.Optional;
  * libraries, through a class of its own. The node calls no method but {@link #keys} while {@link #isOn} is false.
  */
 public interface Feature {
-    /** The configuration keys of this feature. Files, variables, flags, help and documentation all follow from them. */
+    /** The configuration keys, first the one that turns the feature on. Files, variables, flags and help follow from them. */
     default List<Key<?>> keys() {
         return List.of();
     }

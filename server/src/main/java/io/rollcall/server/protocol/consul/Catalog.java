@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The answers of the catalog, each rendered once for a state of its instances. The index of an answer is a hash of its
- * bytes. So all nodes agree on it without shared state, and a change that an answer does not show wakes nobody.
+ * bytes. So all nodes agree on it without shared state, and a change that an answer does not show ends no wait.
  * Thread-safe.
  */
 final class Catalog {

@@ -47,7 +47,7 @@ record DnsCheck(Config config) {
         if (allowed.isEverybody() || allowed.isLoopbackOnly()) {
             return Finding.problem(
                     allowed.isEverybody()
-                            ? "dns.allow admits everybody: anyone can read addresses, and reflect traffic at others."
+                            ? "dns.allow admits every address: anyone can read addresses, and reflect traffic at others."
                             : "dns.bind can be reached by other machines, but dns.allow admits none of them.",
                     "dns.allow: the networks of your proxies, such as loopback,10.0.0.0/8");
         }

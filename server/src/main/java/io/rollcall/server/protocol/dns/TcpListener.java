@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers queries over TCP, on one thread that never waits for a client. At the limit of connections, a new one replaces
- * the one that has been idle longest, so clients that hold connections open lock nobody out.
+ * the one that has been idle longest, so open connections cannot block new clients.
  */
 final class TcpListener implements Runnable {
 
@@ -142,7 +142,7 @@ final class TcpListener implements Runnable {
         }
     }
 
-    /** Takes room for a connection. Clients outside {@code dns.allow} replace nobody, and are replaced first. */
+    /** Takes room for a connection. Clients outside {@code dns.allow} get only free room, and lose it first. */
     private boolean reserve(InetAddress client) {
         if (connections.size() < maxConnections && budget.tryTake(Share.CONNECTIONS, TcpConnection.BYTES)) {
             return true;

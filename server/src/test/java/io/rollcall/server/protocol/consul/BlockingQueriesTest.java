@@ -94,7 +94,7 @@ class BlockingQueriesTest {
     }
 
     @Test
-    void changes_that_the_answer_does_not_show_wake_nobody_until_the_time_is_over() {
+    void changes_that_the_answer_does_not_show_do_not_end_the_wait() {
         String before = index(SHOP);
         CompletableFuture<HttpAnswer> answer = block(SHOP, "&wait=2500ms");
 

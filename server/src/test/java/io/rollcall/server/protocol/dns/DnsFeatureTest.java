@@ -189,7 +189,7 @@ class DnsFeatureTest {
             value = {
                 "dns.ttl=1s                                | OK      | only this machine",
                 "dns.bind=0.0.0.0 dns.allow=10.0.0.0/8     | OK      | only 10.0.0.0/8",
-                "dns.bind=0.0.0.0 dns.allow=0.0.0.0/0      | PROBLEM | admits everybody",
+                "dns.bind=0.0.0.0 dns.allow=0.0.0.0/0      | PROBLEM | every address   ",
                 "dns.bind=0.0.0.0 dns.allow=loopback       | PROBLEM | admits none",
                 "dns.allow=10.0.0.0/8                      | PROBLEM | only on loopback",
                 "dns.domain=rollcall.local                 | NOTE    | multicast",

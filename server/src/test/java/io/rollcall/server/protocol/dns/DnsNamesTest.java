@@ -128,7 +128,10 @@ class DnsNamesTest {
         assertThat(response.getSection(Section.ADDITIONAL))
                 .filteredOn(record -> record.getType() == Type.A)
                 .extracting(record -> record.getName() + " " + record.rdataToString())
-                .containsExactlyInAnyOrder("0a000001.addr.rollcall. 10.0.0.1", "0a000001.addr.rollcall. 10.0.0.1", "0a000002.addr.rollcall. 10.0.0.2");
+                .containsExactlyInAnyOrder(
+                        "0a000001.addr.rollcall. 10.0.0.1",
+                        "0a000001.addr.rollcall. 10.0.0.1",
+                        "0a000002.addr.rollcall. 10.0.0.2");
         assertThat(dns.values("0A000001.addr.rollcall", Type.A)).containsExactly("10.0.0.1");
     }
 

@@ -62,7 +62,7 @@ class DnsSocketsTest {
     }
 
     @Test
-    void a_client_that_reads_late_holds_one_response_in_the_budget_and_delays_nobody() throws IOException {
+    void a_client_that_reads_late_holds_one_response_in_the_budget_and_delays_no_other_client() throws IOException {
         awaitConnections(0);
         try (Socket late = new Socket()) {
             late.setReceiveBufferSize(4_096);

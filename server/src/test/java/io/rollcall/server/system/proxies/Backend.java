@@ -44,7 +44,11 @@ final class Backend implements AutoCloseable {
 
     /** Drains this instance. The node must count the proxies, which all call from one address. */
     void drainAt(HttpTarget node) {
-        Eventually.asserted(() -> assertThat(node.post(path() + "/drain?wait=1s", "").expect(200).json().path("pollers").asInt())
+        Eventually.asserted(() -> assertThat(node.post(path() + "/drain?wait=1s", "")
+                        .expect(200)
+                        .json()
+                        .path("pollers")
+                        .asInt())
                 .isPositive());
     }
 

@@ -104,7 +104,8 @@ class DocumentedProxiesIT {
     void dig_finds_a_service_through_dnsmasq() throws IOException {
         int forwarder = programs.dnsmasq(dnsPort).port();
 
-        assertThat(ProxyPrograms.dig(forwarder, "+short orders.service.rollcall A")).isEqualTo("127.0.0.1");
+        assertThat(ProxyPrograms.dig(forwarder, "+short orders.service.rollcall A"))
+                .isEqualTo("127.0.0.1");
         assertThat(ProxyPrograms.dig(forwarder, "nobody.service.rollcall A")).contains("status: NXDOMAIN");
     }
 
@@ -116,7 +117,8 @@ class DocumentedProxiesIT {
         two.registerAt(node);
         one.drainAt(node);
 
-        assertThat(ProxyPrograms.dig(dnsPort, "+tcp " + srv)).isEqualTo("1 1 " + two.port() + " 7f000001.addr.rollcall.");
+        assertThat(ProxyPrograms.dig(dnsPort, "+tcp " + srv))
+                .isEqualTo("1 1 " + two.port() + " 7f000001.addr.rollcall.");
     }
 
     @Test
@@ -146,8 +148,10 @@ class DocumentedProxiesIT {
             // With empty answers, both would have dropped the server by then.
             Eventually.asserted(() -> {
                 ScrapedPage page = ScrapedPage.of(single);
-                assertThat(page.sum("registry_dns_queries_total", "code", "SERVFAIL")).isGreaterThan(7);
-                assertThat(page.sum("registry_requests_seconds_count", "code", "503", "op", "GET /v1/catalog/services")).isPositive();
+                assertThat(page.sum("registry_dns_queries_total", "code", "SERVFAIL"))
+                        .isGreaterThan(7);
+                assertThat(page.sum("registry_requests_seconds_count", "code", "503", "op", "GET /v1/catalog/services"))
+                        .isPositive();
             });
             assertThat(single.instances().orElseThrow()).isEmpty();
             proxies.forEach(proxy -> assertThat(proxy.answerers()).containsExactly("one"));

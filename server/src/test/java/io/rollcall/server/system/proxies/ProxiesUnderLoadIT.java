@@ -55,8 +55,8 @@ class ProxiesUnderLoadIT {
                 backends.add(new Backend("old-" + node.name()));
                 backends.getLast().registerAt(node);
             }
-            RunningProxy balancer =
-                    programs.balancer(cluster.nodes.stream().map(RollcallProcess::address).toList());
+            RunningProxy balancer = programs.balancer(
+                    cluster.nodes.stream().map(RollcallProcess::address).toList());
             List<RunningProxy> proxies = List.of(programs.haproxy(dnsPorts), programs.traefik(balancer.port()));
             proxies.forEach(proxy -> proxy.awaitRoutesTo("old-a", "old-b", "old-c"));
 

@@ -65,7 +65,8 @@ final class ProxyPrograms implements AutoCloseable {
                 .map(dns -> "nameserver n" + dns + " tcp@127.0.0.1:" + dns)
                 .collect(Collectors.joining("\n"));
         String backend = documented("server-template").replace("nameserver a tcp@" + DNS, servers);
-        return haproxy(port, backend + "frontend front\nmode http\nbind 127.0.0.1:" + port + "\ndefault_backend orders\n");
+        return haproxy(
+                port, backend + "frontend front\nmode http\nbind 127.0.0.1:" + port + "\ndefault_backend orders\n");
     }
 
     /** Starts the load balancer that gives Traefik one address for several nodes. */
@@ -80,7 +81,8 @@ final class ProxyPrograms implements AutoCloseable {
 
     private RunningProxy haproxy(int port, String sections) throws IOException {
         Path program = haproxyProgram();
-        String defaults = "global\nmaxconn 200\ndefaults\nmode http\ntimeout connect 1m\ntimeout client 2m\ntimeout server 2m\n";
+        String defaults =
+                "global\nmaxconn 200\ndefaults\nmode http\ntimeout connect 1m\ntimeout client 2m\ntimeout server 2m\n";
         return start(port, program, "-db", "-f", write(port + ".cfg", defaults + sections));
     }
 
@@ -101,8 +103,8 @@ final class ProxyPrograms implements AutoCloseable {
                 .collect(Collectors.joining());
         String http = block.replace("listen 8000", "listen 127.0.0.1:" + port).replace(DNS, "127.0.0.1:" + dnsPort);
         // nginx ignores the user unless root starts it. Its default user has no group on Debian.
-        String text = "daemon off; user root; pid " + folder + "/nginx.pid; error_log stderr; events {}\nhttp { access_log off; "
-                + folders + "\n" + http + "}\n";
+        String text = "daemon off; user root; pid " + folder
+                + "/nginx.pid; error_log stderr; events {}\nhttp { access_log off; " + folders + "\n" + http + "}\n";
         return start(port, program, "-e", "stderr", "-c", write("nginx.conf", text));
     }
 
@@ -136,7 +138,10 @@ final class ProxyPrograms implements AutoCloseable {
         int port = Ports.free();
         String text = documented("consul_sd_configs").replace(NODE, "127.0.0.1:" + nodePort);
         return start(
-                port, program, "--config.file=" + write("prometheus.yaml", text), "--web.listen-address=127.0.0.1:" + port);
+                port,
+                program,
+                "--config.file=" + write("prometheus.yaml", text),
+                "--web.listen-address=127.0.0.1:" + port);
     }
 
     /** Finds a build of a program that can do more than Debian's, which may come first on the PATH. */
@@ -144,9 +149,11 @@ final class ProxyPrograms implements AutoCloseable {
         Optional<Path> found = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                 .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)
-                .filter(file -> isSuitable.test(TestProcess.run(Eventually.PATIENCE, List.of(file.toString(), versionFlag))))
+                .filter(file ->
+                        isSuitable.test(TestProcess.run(Eventually.PATIENCE, List.of(file.toString(), versionFlag))))
                 .findFirst();
-        Needs.that(found.isPresent(), "the " + name + " of conda-forge is missing. Install it: " + CONDA.formatted(name));
+        Needs.that(
+                found.isPresent(), "the " + name + " of conda-forge is missing. Install it: " + CONDA.formatted(name));
         return found.orElseThrow();
     }
 
@@ -169,7 +176,8 @@ final class ProxyPrograms implements AutoCloseable {
     private RunningProxy start(int port, Path program, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|CONSUL_.*|XDG_.*"));
         builder.environment().put("HOME", folder.toString());
         TestProcess process = TestProcess.start(builder, line -> {});

@@ -29,7 +29,8 @@ class ProxyProtocolsJarIT {
 
     @Test
     void the_jar_does_not_replace_the_resolver_of_the_jvm() throws IOException {
-        Path jar = Needs.file(Path.of(System.getProperty("rollcall.jar", "target/rollcall.jar")), "mvn -DskipTests package");
+        Path jar = Needs.file(
+                Path.of(System.getProperty("rollcall.jar", "target/rollcall.jar")), "mvn -DskipTests package");
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             assertThat(zip.stream().map(ZipEntry::getName))
                     .isNotEmpty()
@@ -46,7 +47,8 @@ class ProxyProtocolsJarIT {
         }
 
         assertThat(Files.readAllLines(folder.resolve("classes.log")))
-                .filteredOn(line -> line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
+                .filteredOn(line ->
+                        line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
                 .isNotEmpty()
                 .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));
         assertThat(folder.resolve("rollcall-data")).doesNotExist();
@@ -57,7 +59,8 @@ class ProxyProtocolsJarIT {
         List<String> arguments = new ArrayList<>(RollcallJar.CURRENT.program());
         arguments.addAll(List.of("demo", "--port", "0"));
         try (TestProcess demo = TestProcess.javaIn(folder, arguments)) {
-            String command = demo.awaitLine(Pattern.compile("dig .*"), Eventually.PATIENCE).group();
+            String command = demo.awaitLine(Pattern.compile("dig .*"), Eventually.PATIENCE)
+                    .group();
 
             Eventually.asserted(() -> assertThat(ProxyPrograms.dig(command)).contains(".addr.rollcall."));
             assertThat(folder).isEmptyDirectory();
@@ -68,14 +71,16 @@ class ProxyProtocolsJarIT {
     void the_previous_release_runs_on_a_data_directory_with_the_markers() {
         try (RollcallProcess node = new RollcallProcess("dns.port=0", "consul.enabled=true")) {
             node.in(folder).started();
-            node.putJson("/api/v1/instances/DB/db-1?ephemeral=false", InstanceBody.up("DB", "db-1")).expect(200);
+            node.putJson("/api/v1/instances/DB/db-1?ephemeral=false", InstanceBody.up("DB", "db-1"))
+                    .expect(200);
             assertThat(folder.resolve("rollcall-data").toFile().list())
                     .containsExactlyInAnyOrder("rollcall", "rollcall+dns", "rollcall+consul");
 
             node.without("dns.port", "consul.enabled").of(RollcallJar.PREVIOUS).restart();
 
             assertThat(node.shows("db-1")).isTrue();
-            node.putJson("/api/v1/instances/DB/db-2?ephemeral=false", InstanceBody.up("DB", "db-2")).expect(200);
+            node.putJson("/api/v1/instances/DB/db-2?ephemeral=false", InstanceBody.up("DB", "db-2"))
+                    .expect(200);
         }
     }
 }
