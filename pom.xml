@@ -56,8 +56,8 @@
     <woodstox.version>7.2.0</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <!-- PageFiles and server/package.json name these two versions, too. -->
-    <preact.version>10.28.0</preact.version>
+    <!-- PageFiles and server/package.json name these two versions, too. Preact 10.28.0 loses rows of a table. -->
+    <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <ratis.version>3.3.0</ratis.version>
     <picocli.version>4.7.7</picocli.version>

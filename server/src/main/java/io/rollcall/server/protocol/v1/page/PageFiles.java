@@ -41,7 +41,7 @@ public final class PageFiles {
             "svg", "image/svg+xml");
 
     /** The versions are those of the POM. The jar contains only these files of the WebJars. */
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/";
+    private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/";
 
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
 

@@ -3,11 +3,14 @@ package io.rollcall.server.protocol.v1.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.v1.ClusterReports;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,11 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             Instance database = Instance.of("DB", "db-1", "127.0.0.1", "127.0.0.1", new Port(Ports.free(), true))
                     .withMetadata(Map.of("rollcall.check", "tcp", "rollcall.check.interval", "1s"));
             eventually(() -> cluster.a.persist(database));
+            for (int i = 0; i < 20; i++) {
+                List.of(cluster.a, cluster.b, cluster.c)
+                        .get(i % 3)
+                        .register(LocalNode.instance("ORDERS", "o-" + i).withLease(new LeaseTerms(30, 900)));
+            }
             open(cluster.a.url());
 
             press("DB");
@@ -100,7 +108,6 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             see("#raft header .state", "Healthy");
             read("#raft td.role", "Leader", "Follower");
             see("#picture line.up title", "a and b: up", "a and c: up", "b and c: up");
-            ScreenshotsBrowserTest.take("cluster-whole");
 
             cluster.c.close();
             see("#raft header .state", "At risk");

@@ -27,6 +27,7 @@ export function connectionOf(failure, isLoaded) {
 /** Returns links to this view at the other nodes. @param {Cluster | null} cluster */
 const otherNodes = (cluster) => (cluster?.peers ?? [])
   .filter((peer) => peer.link !== "SELF" && peer.link !== "DUPLICATE" && /^https?:\/\//.test(peer.address))
+  .sort((a, b) => Number(b.link === "UP") - Number(a.link === "UP"))
   .map(({ node, address }) =>
     h("a", { href: `${address.replace(/\/$/, "")}/${location.hash}` }, foreign(node ?? address)));
 
@@ -41,7 +42,7 @@ function Disconnected({ world, failure }) {
       h("b", null, isOffline ? `${name} does not answer. ` : `${name} does not show its instances. `),
       !isOffline && `${printable(sentence(failure.message))} `,
       `The page has not changed since ${time(since, world.now)}, and keeps trying.`),
-    others.length > 0 && h("span", { class: "links" }, "Open another node:", others));
+    others.length > 0 && h("span", { class: "links" }, "Try:", others));
 }
 
 /** @param {{world: World, failure: Error | null, isDemo: boolean}} props */
