@@ -205,7 +205,7 @@ class NamespacesTest {
     void a_backup_restores_each_entry_to_its_namespace() throws IOException {
         register("/ns/dev", "DB", "db-1", "?ephemeral=false").expect(204);
         String saved = new String(Gzip.unpack(node.get("/api/v1/raft/entries").body()), StandardCharsets.UTF_8);
-        JsonNode entry = JsonText.read(saved).findValue("instance");
+        JsonNode entry = JsonText.read(saved.lines().toList().get(1)).findValue("instance");
         node.delete("/ns/dev/api/v1/instances/DB/db-1").expect(200);
 
         node.post("/api/v1/raft/entries", "{\"entries\":[{\"version\":0,\"instance\":" + entry + "}]}")
