@@ -64,8 +64,12 @@ class ForeignVipTest {
             }
             assertThat(node.registry.size()).isZero();
 
+            assertThat(node.plainRegistrations())
+                    .as("refusals by the fast lane")
+                    .isEqualTo(4);
+
             send(node, "POST", EUREKA, json("orders,orders-eu", "Orders")).expect(204);
-            assertThat(node.plainRegistrations()).isOne();
+            assertThat(node.plainRegistrations()).isEqualTo(5);
         }
     }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -200,10 +201,13 @@ class AccessFilterTest {
         try (LocalNode node = LocalNode.of(settings, true)) {
             node.register("ORDERS", "o-1");
             node.put(RENEWAL, "User-Agent", "Java/17").expect(200);
+            node.pass(Duration.ofSeconds(1));
             node.put(RENEWAL, "User-Agent", "old", "Authorization", AccessList.basic("page", "wrong"))
                     .expect(200);
+            node.pass(Duration.ofSeconds(1));
             node.get("/eureka/apps", "User-Agent", "curl").expect(200);
             node.get("/health/ready", "User-Agent", "probe").expect(200);
+            node.pass(Duration.ofSeconds(1));
             node.delete("/api/v1/protection", "User-Agent", "operator").expect(204);
             send(node, "PUT", RENEWAL, "page").expect(403);
 
@@ -254,11 +258,12 @@ class AccessFilterTest {
         try (LocalNode node = LocalNode.of(list.settings(), true);
                 LocalNode open = new LocalNode()) {
             assertThat(send(node, "GET", "/api/v1/identity", "orders").text())
-                    .isEqualTo("{\"name\":\"orders\",\"role\":\"register\",\"patterns\":[\"ORDERS*\",\"CART\"]}");
+                    .isEqualTo(
+                            "{\"name\":\"orders\",\"role\":\"register\",\"patterns\":[\"ORDERS*\",\"CART\"],\"namespaces\":[]}");
             assertThat(send(node, "GET", "/api/v1/identity", "ops").text())
-                    .isEqualTo("{\"name\":\"ops\",\"role\":\"admin\",\"patterns\":[]}");
+                    .isEqualTo("{\"name\":\"ops\",\"role\":\"admin\",\"patterns\":[],\"namespaces\":[]}");
             assertThat(open.get("/api/v1/identity").text())
-                    .isEqualTo("{\"name\":null,\"role\":\"admin\",\"patterns\":[]}");
+                    .isEqualTo("{\"name\":null,\"role\":\"admin\",\"patterns\":[],\"namespaces\":[]}");
         }
     }
 
