@@ -36,7 +36,7 @@ public interface Environment extends AutoCloseable {
     /** Nanoseconds of the monotonic clock that all loops use. */
     long nanos();
 
-    /** A thread-safe generator whose numbers nobody can predict. */
+    /** A thread-safe generator of unpredictable numbers. */
     RandomGenerator random();
 
     /** The size to which the heap may grow. */

@@ -96,7 +96,7 @@ public interface Feature {
             return true;
         }
 
-        /** Returns the report with what this feature knows of the cluster. May wait for a second. */
+        /** Returns the report with this feature's part. May wait for a second. */
         default ClusterReport addTo(ClusterReport report) {
             return report;
         }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node does with a feature that it has never heard of. */
+/** Runs a node with a feature that only this test defines. */
 class FeatureTest {
     private static final Key<Optional<Integer>> PORT = Key.optionalPort("echo.port", "Port of the echo.");
     private static final Key<Boolean> OPEN = Key.flag("echo.open", false, "Whether everybody may call it.");

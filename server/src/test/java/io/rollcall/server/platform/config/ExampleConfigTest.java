@@ -17,7 +17,7 @@ class ExampleConfigTest {
     @Test
     void the_example_as_it_is_changes_nothing() {
         assertThat(Features.resolve(Optional.of(EXAMPLE), Map.of(), Map.of()).describe())
-                .isEqualTo(Config.of(Map.of()).describe());
+                .isEqualTo(Features.config(Map.of()).describe());
     }
 
     @Test

@@ -38,6 +38,7 @@ class RouteAccessTest {
             read     GET /api/v1/identity
             read     GET /api/v1/instances/{app}/{id}
             read     GET /api/v1/instances/{app}/{id}/history
+            read     GET /api/v1/namespaces
             read     GET /api/v1/protection
             read     GET /api/v1/raft
             read     GET /api/v1/raft/entries

@@ -224,6 +224,7 @@ class TlsDialTest {
                 "\u0016\u0003\u0003\u007f\u007f",
                 "\u0015\u0003\u0003\u0000\u0002\u0002("
             })
+    @Tag("system")
     void a_server_without_tls_is_unhealthy_for_https(String words) throws IOException {
         try (OddServer odd = OddServer.sending(words)) {
             CheckTarget target = DialerRig.target(CheckSpec.Kind.HTTPS, odd.port(), HttpCheckRequest.DEFAULT);

@@ -6,6 +6,7 @@ import static io.rollcall.server.platform.memory.Share.UNREAD_FRAMES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.Eventually;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -26,8 +28,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections, unread answers and unread frames at a node whose budget is that of a small heap. */
+@Tag("system")
 @Timeout(180)
 @SuppressWarnings("NullAway.Init") // set before all tests, or by start()
 class NetworkBudgetTest {
@@ -63,8 +68,13 @@ class NetworkBudgetTest {
                 "tls.key-file=" + identity.key(),
                 "tls.certificates-file=" + identity.certificate(),
                 "tls.required=false",
-                "workers=2"));
-        node = LocalNode.withHeap(heapMib * MIB, all.toArray(String[]::new));
+                "workers=2",
+                "limits.watcher-lag=5m"));
+        Duration patient = Duration.ofMinutes(5);
+        node = LocalNode.with(all.toArray(String[]::new))
+                .heap(heapMib * MIB)
+                .tuning(new HttpTuning(patient, patient, true))
+                .start();
         node.register("SMALL", "s-1");
     }
 
@@ -88,6 +98,10 @@ class NetworkBudgetTest {
 
     private HttpConnection connect(boolean tls) throws IOException {
         HttpConnection connection = tls ? new HttpConnection(node.port(), trusted) : new HttpConnection(node.port());
+        if (connection.socket() instanceof SSLSocket socket) {
+            // Tests run without the JVM's second compiler, where AES takes four times as long.
+            socket.setEnabledCipherSuites(new String[] {"TLS_CHACHA20_POLY1305_SHA256"});
+        }
         connections.add(connection);
         return connection;
     }
