@@ -65,7 +65,7 @@ export function Applications({ world }) {
   const troubled = all.filter(({ tone }) => tone !== "good").length;
   const isSearch = address.filter.trim() !== "";
   const summary = isFiltered(address)
-    ? `${number(filtered.found.length)} of ${count(instances.length, "instance")} match`
+    ? `Found ${number(filtered.found.length)} of ${count(instances.length, "instance")}`
     : `${count(instances.length, "instance")} in ${count(all.length, "application")}`
       + (troubled > 0 ? ` · ${number(troubled)} in trouble` : "");
   const nothing = all.length > 0 ? nothingMatches()

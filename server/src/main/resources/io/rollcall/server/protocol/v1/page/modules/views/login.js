@@ -41,7 +41,7 @@ export function Login({ hasEnded, done }) {
   return h("main", { class: "login" }, h("form", { id: "login", class: "card", onSubmit: submit },
     h("img", { src: "icon.svg", alt: "" }),
     h("h1", null, "Log in to Rollcall"),
-    h("p", { class: "quiet" }, "Use a name and a secret from the access file."),
+    h("p", { class: "quiet" }, "This registry needs a name and a secret."),
     h("label", null, "Name",
       h("input", { ref: name, name: "name", required: true, autocomplete: "username", autocapitalize: "none" })),
     h("label", null, "Secret",

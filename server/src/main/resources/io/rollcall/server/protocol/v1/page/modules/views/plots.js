@@ -42,7 +42,7 @@ function options({ lines }, width) {
     legend: { markers: { width: 0, fill: (_, index) => colour(lines[index - 1].tone) } },
     scales: { y: { range: (_, least, most) => [0, Math.max(4, most * 1.1)] } },
     axes: [
-      { ...axis, size: 28, space: 80, grid: { show: false },
+      { ...axis, size: 28, space: 56, grid: { show: false },
         values: (_, ticks, index, space, step) => ticks.map((tick) => clock(tick).slice(0, step < 60 ? 8 : 5)) },
       { ...axis, size: 52, values: (_, ticks) => ticks.map(number) },
     ],
