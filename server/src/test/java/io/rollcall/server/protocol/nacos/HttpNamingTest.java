@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The naming API v1 and its pushes by UDP. The tests share a node, and no service. */
 class HttpNamingTest {
-    private static final NacosNode NODE = new NacosNode("limits.document-kib=16", "self-preservation.enabled=false");
+    private static final NacosNode NODE =
+            new NacosNode("limits.document-kib=16", "limits.watchers=1", "self-preservation.enabled=false");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @AfterAll
@@ -204,6 +205,11 @@ class HttpNamingTest {
             socket.setSoTimeout(60_000);
             String subscription = "&clientIP=not-the-sender&udpPort=" + socket.getLocalPort();
             assertThat(list("pushed", subscription).path("cacheMillis").asInt()).isEqualTo(10_000);
+            // A subscriber beyond the limit still gets its list, and polls more often.
+            assertThat(list("pushed", "&udpPort=" + NODE.port())
+                            .path("cacheMillis")
+                            .asInt())
+                    .isEqualTo(3_000);
 
             register("pushed", 1, "");
             assertThat(ports(receiveAndAcknowledge(socket))).containsExactly(1);

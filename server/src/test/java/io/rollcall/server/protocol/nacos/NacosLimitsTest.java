@@ -4,7 +4,6 @@ import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
@@ -61,10 +60,6 @@ class NacosLimitsTest {
         greedy.subscribe("a");
         NODE.connect().subscribe("a");
         assertRefused(NODE.connect().ask("SubscribeServiceRequest", "a", ""), 503, "2 watchers");
-        JsonNode polled = NODE.json("/ns/instance/list?serviceName=a&udpPort=" + NODE.port());
-        assertThat(polled.path("cacheMillis").asInt())
-                .as("the interval without pushes")
-                .isEqualTo(3_000);
 
         long filler = budget.capacity(Share.CONNECTIONS) / 100 * 75 - budget.used(Share.CONNECTIONS) - 1_000;
         budget.take(Share.CONNECTIONS, filler);

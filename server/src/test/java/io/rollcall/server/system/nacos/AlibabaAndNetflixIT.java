@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
-import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.Port;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
@@ -112,9 +111,9 @@ class AlibabaAndNetflixIT {
     /** Cached lists would let the calls succeed without any node. So both must see a change, and keep their leases. */
     private void requireFreshLists(List<RollcallProcess> alive, int round) {
 
-        Instance marker = Instances.up("marker", "m" + round)
-                .withLease(new LeaseTerms(30, 3_600))
-                .withVips(new Vips("marker", null));
+        // Nacos clients see only one of several instances with the same address.
+        Instance marker = Instance.of("marker", "m" + round, "localhost", "127.0.0.1", new Port(round, true))
+                .withLease(new LeaseTerms(30, 3_600));
         alive.get(0)
                 .post("/ns/" + NAMESPACE + "/eureka/apps/MARKER", InstanceBody.of(marker))
                 .expect(204);
