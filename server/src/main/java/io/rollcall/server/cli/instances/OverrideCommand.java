@@ -7,6 +7,7 @@ import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Parameters;
         description = "Sets a status that counts more than what the instance says, or removes it again.")
 public final class OverrideCommand implements Subcommand {
     private static final String NONE = "NONE";
+    private static final String UNKNOWN = InstanceStatus.UNKNOWN.name();
 
     @Mixin
     private final InstanceArguments named = new InstanceArguments();
@@ -36,7 +38,7 @@ public final class OverrideCommand implements Subcommand {
         String status = status(typedStatus);
         InstanceClient instance = named.connect(console);
         if (status.equals(NONE)) {
-            instance.clearOverride(instance.document().stated());
+            instance.clearOverride(ownStatus(instance.document()));
         } else {
             instance.ask("PUT", "/override?status=" + status);
         }
@@ -45,11 +47,20 @@ public final class OverrideCommand implements Subcommand {
             console.printJson(instance.ask("GET", ""));
             return 0;
         }
-        console.out()
-                .println(instance.name() + " is "
-                        + PrintedText.status(instance.document().status())
-                        + (status.equals(NONE) ? ", as it says itself." : " now. To undo this, set the status none."));
+        String now = instance.document().status();
+        String result = instance.name() + " is " + PrintedText.status(now);
+        if (!status.equals(NONE)) {
+            console.out().println(result + " now. To undo this, set the status none.");
+        } else {
+            console.out().println(result + (now.equals(UNKNOWN) ? " until its next renewal." : ", as it says itself."));
+        }
         return 0;
+    }
+
+    /** An override replaces the registered status of an instance that is down. UNKNOWN makes it register again. */
+    private static String ownStatus(InstanceDocument instance) {
+        boolean isReplaced = instance.stated().equals(instance.overriddenStatus()) && !instance.stated().equals("UP");
+        return isReplaced ? UNKNOWN : instance.stated();
     }
 
     private static String status(String typed) {

@@ -37,6 +37,19 @@ class OverrideCommandTest {
     }
 
     @Test
+    void an_instance_that_was_down_under_the_override_must_register_again() {
+        try (LocalNode node = LocalNode.inRealTime()) {
+            node.register(Instances.registered(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN)));
+            CommandRun.of("override", "shop", ID, "out-of-service", "--at", node.url());
+
+            CommandRun removed = CommandRun.of("override", "shop", ID, "none", "--at", node.url());
+
+            assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
+            assertThat(status(node)).isEqualTo(InstanceStatus.UNKNOWN);
+        }
+    }
+
+    @Test
     void another_status_or_an_unknown_instance_changes_nothing() {
         try (LocalNode node = LocalNode.inRealTime()) {
             node.register(Instances.registered(Instances.up("SHOP", ID)));
