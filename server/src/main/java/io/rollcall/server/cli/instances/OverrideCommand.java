@@ -59,7 +59,8 @@ public final class OverrideCommand implements Subcommand {
 
     /** An override replaces the registered status of an instance that is down. UNKNOWN makes it register again. */
     private static String ownStatus(InstanceDocument instance) {
-        boolean isReplaced = instance.stated().equals(instance.overriddenStatus()) && !instance.stated().equals("UP");
+        boolean isReplaced = instance.stated().equals(instance.overriddenStatus())
+                && !instance.stated().equals("UP");
         return isReplaced ? UNKNOWN : instance.stated();
     }
 
