@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a caller may change and read, for every protocol, and writes each refusal to the audit log. Without an
- * access file, everybody may do everything. Thread-safe.
+ * access file, every caller may do everything. Thread-safe.
  */
 public final class Permissions {
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs a node with a feature that only this test defines. */
 class FeatureTest {
     private static final Key<Optional<Integer>> PORT = Key.optionalPort("echo.port", "Port of the echo.");
-    private static final Key<Boolean> OPEN = Key.flag("echo.open", false, "Whether everybody may call it.");
+    private static final Key<Boolean> OPEN = Key.flag("echo.open", false, "Whether all callers may call it.");
 
     private final List<String> steps = new CopyOnWriteArrayList<>();
 
@@ -67,7 +67,7 @@ class FeatureTest {
 
         @Override
         public List<String> gaps(Config config) {
-            return config.get(OPEN) ? List.of("everybody may call the echo (echo.open)") : List.of();
+            return config.get(OPEN) ? List.of("all callers may call the echo (echo.open)") : List.of();
         }
 
         @Override

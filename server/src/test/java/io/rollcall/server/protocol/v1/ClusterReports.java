@@ -82,7 +82,7 @@ public final class ClusterReports {
         ClusterView view = new ClusterView(
                 A,
                 false,
-                "nobody was heard of for 10 s",
+                "no peer has answered for 10 s",
                 false,
                 List.of(node(A, 17), b, c),
                 List.of(

@@ -69,7 +69,7 @@ class ClusterTest {
 
         JsonNode cluster = node.json("/api/v1/cluster");
 
-        assertThat(cluster.path("notReadyBecause").asText()).isEqualTo("nobody was heard of for 10 s");
+        assertThat(cluster.path("notReadyBecause").asText()).isEqualTo("no peer has answered for 10 s");
         assertThat(cluster.at("/mesh/whole").asBoolean()).isFalse();
         assertThat(cluster.at("/mesh/summary").asText())
                 .isEqualTo("4 links are missing: dns:e:1, http://b:1, http://c:1, http://d:1.");

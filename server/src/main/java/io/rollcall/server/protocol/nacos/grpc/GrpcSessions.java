@@ -32,7 +32,7 @@ public final class GrpcSessions {
     /** The interval at which {@link #tick} must be called. Idle clients send a health check as often. */
     public static final Duration TICK = Duration.ofSeconds(5);
 
-    /** After so many ticks without a message, the node stops renewing and sends a detection request. */
+    /** After this number of ticks without a message, the node stops renewing and sends a detection request. */
     private static final int QUIET_TICKS = 2;
 
     private static final int SILENT_TICKS = 5;

@@ -33,7 +33,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         see("#picture .broken title", "a and b: broken", "a and c: broken");
         read(
                 "#problems",
-                "This node is not ready: nobody was heard of for 10 s.",
+                "This node is not ready: no peer has answered for 10 s.",
                 "Node b does not answer.Connection refused.",
                 "the key peers of node c",
                 "hides 16 instances",
