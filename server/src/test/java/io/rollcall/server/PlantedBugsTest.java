@@ -3,12 +3,12 @@ package io.rollcall.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -75,7 +75,7 @@ class PlantedBugsTest {
 
     private static Verdict run(List<String> command) {
         TestProcess process = TestProcess.start(new ProcessBuilder(command).redirectErrorStream(true), line -> {});
-        int exit = process.awaitEnd(Duration.ofSeconds(60));
+        int exit = process.awaitEnd(Eventually.PATIENCE);
         return new Verdict(exit, process.output());
     }
 
