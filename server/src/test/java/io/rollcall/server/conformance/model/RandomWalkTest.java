@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.conformance.EurekaUnderTest;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.ServerUnderTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,26 +15,32 @@ import org.junit.jupiter.api.Test;
  */
 class RandomWalkTest {
 
-    private static final int DEFAULT_SEEDS = 200;
-
     @Test
     void random_histories_match_the_model() {
+        Long single = Long.getLong("seed");
+        if (single != null) {
+            walk(single, single);
+        } else {
+            walk(1, Integer.getInteger("seeds", 5));
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void many_histories_match_the_model_and_use_every_deviation() {
+        assertThat(walk(1, 200).neverExercised()).isEmpty();
+    }
+
+    /** Fails at the first difference between the server and the model. */
+    private static Deviations walk(long firstSeed, long lastSeed) {
         EurekaUnderTest server = ServerUnderTest.standard();
         Deviations deviations = ServerUnderTest.deviates() ? Deviations.all() : Deviations.none();
-        int seeds = Integer.getInteger("seeds", DEFAULT_SEEDS);
-        Long single = Long.getLong("seed");
         String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         try (RawHttp http = new RawHttp(server)) {
-            if (single != null) {
-                new Walk(single, run, http, deviations).run();
-                return;
-            }
-            for (long seed = 1; seed <= seeds; seed++) {
+            for (long seed = firstSeed; seed <= lastSeed; seed++) {
                 new Walk(seed, run, http, deviations).run();
             }
         }
-        if (seeds >= DEFAULT_SEEDS) {
-            assertThat(deviations.neverExercised()).isEmpty();
-        }
+        return deviations;
     }
 }

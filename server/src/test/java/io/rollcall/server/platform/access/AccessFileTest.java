@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,7 @@ class AccessFileTest {
     }
 
     @Test
+    @Tag("system")
     void secrets_are_recognised_after_they_were_written() {
         Random random = new Random(1);
         String generated = GeneratedSecret.generate(random);

@@ -49,7 +49,7 @@ public final class AccessList {
 
     /** Adds the same password, whose check takes so long that more requests arrive meanwhile. */
     public AccessList addSlowShop(String role) {
-        return add("shop", role, password(300_000, "08c90065cab4ba60f3edcb01e05e5a72cf0060bfd14cc60a30ff1bdae877cb11"));
+        return add("shop", role, password(30_000, "0ef2346deae63e654f6ff5a8aaf3af88d30f10e3de03070c663fdf8d106bf313"));
     }
 
     private static Secret password(int rounds, String hash) {

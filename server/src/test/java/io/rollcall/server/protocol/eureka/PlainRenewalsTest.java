@@ -240,7 +240,7 @@ class PlainRenewalsTest extends FastPathContract {
     void pipelined_requests_are_answered_in_order_with_and_without_the_fast_lane() throws IOException {
         String many = PLAIN + request("PUT", "/eureka/apps/ORDERS/unknown") + PLAIN + request("GET", ONE) + PLAIN
                 + request("PUT", ONE, "Content-Length: 2") + "{}" + PLAIN + PLAIN;
-        assertThat(bothWays(5, 8, many)).contains("HTTP/1.1 404 ", "<instanceId>o-1<");
+        assertThat(bothWays(6, 8, many)).contains("HTTP/1.1 404 ", "<instanceId>o-1<");
     }
 
     @Test
@@ -291,7 +291,7 @@ class PlainRenewalsTest extends FastPathContract {
             resource.pass(Duration.ofSeconds(40));
             bothWays(1, 1, request("PUT", ONE + query));
         }
-        assertThat(bothWays(0, 1, request("PUT", "/eureka/apps/STATUS/delta"))).startsWith("HTTP/1.1 404 ");
+        assertThat(refusedBothWays(request("PUT", "/eureka/apps/STATUS/delta"))).startsWith("HTTP/1.1 404 ");
         assertThat(bothWays(0, 1, request("GET", "/eureka/apps", "Accept: application/json")))
                 .contains("\"instanceId\":\"o-1\"")
                 .doesNotContain("\"instanceId\":\"delta\"");

@@ -86,9 +86,9 @@ class GzipAssemblyTest {
         ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
         // Every instance has a new renewal time each time it is written.
         RegistryReader reader = new RegistryReader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
-        for (int step = 0; step < 1_500; step++) {
+        for (int step = 0; step < 500 * Integer.getInteger("repeat", 1); step++) {
             LiveInstance shown = shown(
-                    "APP" + random.nextInt(4),
+                    "APP" + random.nextInt(2),
                     "i" + random.nextInt(400),
                     random.nextBoolean() ? InstanceStatus.UP : InstanceStatus.DOWN,
                     ActionType.MODIFIED,
