@@ -22,7 +22,7 @@ public final class TestProcess implements AutoCloseable {
     public static final List<String> JAVA =
             List.of(javaHome("java"), "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
-    private static final Duration GRACE = Duration.ofMinutes(1);
+    private static final Duration GRACE = Eventually.PATIENCE;
 
     private final Process process;
     private final Consumer<String> listener;

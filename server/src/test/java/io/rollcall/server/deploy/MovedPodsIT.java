@@ -8,6 +8,7 @@ import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * their pods. A pod that restarts has another address.
  */
 @Tag("system")
+@LongRun
 class MovedPodsIT {
 
     @TempDir

@@ -6,6 +6,7 @@ import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Adds a node to a secured cluster with the commands of docs/cluster.md and those that {@code init} prints. */
 @Tag("system")
+@LongRun
 class FourthNodeIT {
     private static final Guide GUIDE = new Guide(Path.of("..", "docs", "cluster.md"));
 

@@ -116,7 +116,8 @@ final class GuideMachines implements AutoCloseable {
         List<String> settings = new ArrayList<>();
         for (String option : here.split("(^| )--", -1)) {
             if (!option.isBlank()) {
-                settings.add(option.strip().replaceFirst(" ", "="));
+                String flag = option.strip();
+                settings.add(flag.contains(" ") ? flag.replaceFirst(" ", "=") : flag + "=true");
             }
         }
         run(

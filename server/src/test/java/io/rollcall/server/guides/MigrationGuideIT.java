@@ -8,6 +8,7 @@ import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -187,6 +188,7 @@ class MigrationGuideIT {
 
     @Test
     @Order(2)
+    @LongRun
     void each_step_can_be_reversed_and_repeated_and_finally_the_whole_migration_reversed() {
         try (Migration migration = new Migration(List.of("old-1", "old-2"))) {
             migration.check("old-1", "old-2");
@@ -265,6 +267,7 @@ class MigrationGuideIT {
 
     @Test
     @Order(3)
+    @LongRun
     void every_block_of_the_guide_was_run() {
         assertThat(DONE).containsExactlyInAnyOrderElementsOf(GUIDE.names());
     }

@@ -7,7 +7,7 @@ import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes with small heaps, and the garbage collector of the start script. {@code -Dseed} varies the loads. */
 @Tag("system")
+@LongRun
 class SmallHeapIT {
     private static final long SEED = Long.getLong("seed", 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -76,9 +77,6 @@ class SmallHeapIT {
     @ParameterizedTest
     @ValueSource(ints = {128, 256})
     void a_node_survives_mixed_loads_and_keeps_the_acknowledged_entries(int heapMib) throws Exception {
-        if (heapMib > 128) {
-            Needs.longRun();
-        }
         Random random = new Random(SEED * 1_000 + heapMib);
         List<HeapLoads.Kind> kinds = new ArrayList<>(List.of(HeapLoads.Kind.values()));
         Collections.shuffle(kinds, random);

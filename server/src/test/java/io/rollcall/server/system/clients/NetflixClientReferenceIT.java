@@ -3,11 +3,13 @@ package io.rollcall.server.system.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rollcall.testkit.LongRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @AgainstEureka
 @Tag("system")
+@LongRun
 class NetflixClientReferenceIT extends NetflixClientContract {
     /**
      * Spring adds an error document to the 404 of a refused renewal. This client parses any body as an instance, fails,

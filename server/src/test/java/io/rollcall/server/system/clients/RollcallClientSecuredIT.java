@@ -1,7 +1,9 @@
 package io.rollcall.server.system.clients;
 
+import io.rollcall.testkit.LongRun;
 import org.junit.jupiter.api.Tag;
 
 @AgainstSecuredNode
 @Tag("system")
+@LongRun
 class RollcallClientSecuredIT extends RollcallClientContract {}

@@ -11,6 +11,7 @@ import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The disk of the log is full or read-only. Persistent writes report this, and everything else continues.
  */
 @Tag("system")
+@LongRun
 class PersistentDiskIT {
     private static final int CLIENTS = 30;
     private static final LedgerEntry FIRST = new LedgerEntry("first", 1);

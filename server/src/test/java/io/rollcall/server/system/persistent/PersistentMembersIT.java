@@ -9,6 +9,7 @@ import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * while clients write.
  */
 @Tag("system")
+@LongRun
 class PersistentMembersIT {
     private static final int CLIENTS = 30;
 

@@ -14,6 +14,7 @@ import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * accepts no writes, and ephemeral instances are not affected.
  */
 @Tag("system")
+@LongRun
 class PersistentTroubleIT {
     private static final int CLIENTS = 30;
 
