@@ -28,8 +28,8 @@ class SpringSettingsIT {
                         one.serviceUrl() + "," + other.serviceUrl(),
                         "moves",
                         List.of(
-                                "eureka.instance.lease-renewal-interval-in-seconds=2",
-                                "eureka.client.registry-fetch-interval-seconds=2",
+                                "eureka.instance.lease-renewal-interval-in-seconds=6",
+                                "eureka.client.registry-fetch-interval-seconds=6",
                                 "eureka.client.restclient.enabled=" + restClient,
                                 "eureka.client." + timeouts + ".connect-timeout=2000",
                                 "eureka.client." + timeouts + ".connect-request-timeout=2000",
