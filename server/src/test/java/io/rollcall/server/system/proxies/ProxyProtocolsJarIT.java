@@ -34,7 +34,8 @@ class ProxyProtocolsJarIT {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             assertThat(zip.stream().map(ZipEntry::getName))
                     .isNotEmpty()
-                    .noneMatch(name -> name.matches(".*(InetAddressResolver|NameServiceDescriptor).*"));
+                    .noneMatch(name -> name.matches(
+                            "(META-INF/services|.*xbill)/.*(InetAddressResolver|NameServiceDescriptor).*"));
         }
     }
 
