@@ -59,7 +59,7 @@ public record NacosCommand(NacosSettings settings) {
         }
     }
 
-    private record Footprint(double residentMib, double heapMib) {}
+    private record Footprint(double residentMib, double heapMib, long open) {}
 
     private record Writes(double perSecond, double cpuMicros) {}
 
@@ -99,6 +99,8 @@ public record NacosCommand(NacosSettings settings) {
         List<List<Footprint>> memory = Turns.measure(sides, 1, (side, round) -> footprint(side));
         row(table, "resident MiB with " + settings.connections() + " connections", memory, Footprint::residentMib);
         row(table, "live heap MiB with them", memory, Footprint::heapMib);
+        // A busy server closes connections whose answer to its detection request it reads too late.
+        row(table, "connections still open then", memory, Footprint::open);
 
         List<List<Double>> delays = Turns.measure(sides, settings.rounds(), (side, round) -> pushMillis(side, round));
         row(table, "ms from a change to a subscriber, median", delays, Double::doubleValue);
@@ -141,13 +143,11 @@ public record NacosCommand(NacosSettings settings) {
             }
             Pace.pause(Duration.ofSeconds(settings.seconds()));
             String status = Files.readString(Path.of("/proc/" + side.usage().pid() + "/status"));
-            Footprint footprint = new Footprint(
+            long stillOpen = open.stream().filter(each -> !each.hasEnded()).count();
+            return new Footprint(
                     number(status, "VmRSS:\\s+(\\d+) kB") * 1_024 / MIB,
-                    number(side.usage().jcmd("GC.class_histogram"), "Total\\s+\\d+\\s+(\\d+)") / MIB);
-            if (open.stream().anyMatch(NacosConnection::hasEnded)) {
-                throw new IllegalStateException("the server at port " + side.port() + " has closed connections");
-            }
-            return footprint;
+                    number(side.usage().jcmd("GC.class_histogram"), "Total\\s+\\d+\\s+(\\d+)") / MIB,
+                    stillOpen);
         } finally {
             open.forEach(NacosConnection::close);
         }
