@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports each change of what readers see, from any node and in either mode, to any number of subscribers. A renewal is
+ * Reports each visible change, from any node and in either mode, to any number of subscribers. A renewal is
  * not a change. Thread-safe.
  */
 public final class ChangeFeed {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the reads of Nacos clients. Each change of a service renders each of its queries once. Thread-safe. */
 public final class ServiceListings {
-    /** Part of the heap budget for rendered listings: half of what is guaranteed to cached answers. */
+    /** Part of the heap budget for rendered listings: half of the guaranteed share of cached answers. */
     private static final int BUDGET_PERCENT = 3;
 
     private final RegistryReader reader;

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers a {@link Question} from what this node knows. Its methods do not wait, and any thread may call them. */
+/** Answers a {@link Question} from this node's own state. Its methods do not wait, and any thread may call them. */
 final class LocalAnswers {
     static final int MOST_EVENTS = 500;
     static final int MOST_HELD = 5_000;
