@@ -29,7 +29,7 @@ public final class AccessControl {
         unsecured = new UnsecuredCallers(environment::nanos);
         AccessFile first = read(file);
         LoginTokens tokens =
-                new LoginTokens(config.get(Keys.CLUSTER_SECRET_FILE), environment.wall(), environment.random());
+                new LoginTokens(config.get(Keys.TLS_KEY_FILE), environment.wall(), environment.random());
         credentials = new Credentials(first, environment.loop("passwords"), tokens);
         reloads = new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace);
         vips = new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered);

@@ -51,7 +51,7 @@ public final class Credentials {
         }
         if (entry == null && sent.name() == null) {
             // A token ends, so it is not remembered.
-            entry = tokens.owner(sent.secret(), now);
+            entry = tokens.owner(LoginTokens.Use.PAGE, sent.secret(), now);
         }
         if (entry != null) {
             return CompletableFuture.completedFuture(new Verdict.Known(entry));
@@ -96,9 +96,20 @@ public final class Credentials {
         return known.lines(name);
     }
 
-    /** Creates a Bearer token that has the rights of a line for some hours. */
-    public String loginToken(AccessFile.Entry entry) {
-        return tokens.issue(entry);
+    /** Creates a token that has the rights of a line for some time. That of the page is a Bearer token. */
+    public String loginToken(LoginTokens.Use use, AccessFile.Entry entry) {
+        return tokens.issue(use, entry);
+    }
+
+    /** Checks a token that did not come in an {@code Authorization} header. */
+    public Verdict checkToken(LoginTokens.Use use, String token) {
+        AccessFile.Entry entry = tokens.owner(use, token, known);
+        return entry == null ? Verdict.Refused.UNKNOWN : new Verdict.Known(entry);
+    }
+
+    /** Signs tokens with the first secret of the cluster, and accepts those of all. Call it before the node listens. */
+    public void signTokensWith(List<byte[]> clusterSecrets) {
+        tokens.signWith(clusterSecrets);
     }
 
     /** Whether the name and secret of a line may still read a namespace. */

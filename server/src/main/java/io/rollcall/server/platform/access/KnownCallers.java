@@ -45,10 +45,7 @@ final class KnownCallers {
         identities.add(identity);
     }
 
-    Stream<AccessFile.Entry> entries() {
-        return Stream.concat(
-                generated.values().stream(), chosen.values().stream().flatMap(List::stream));
-    }
+    
 
     boolean hasName(String name) {
         return byName.containsKey(name);

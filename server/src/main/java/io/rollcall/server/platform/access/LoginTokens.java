@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import java.util.List;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
@@ -20,67 +21,94 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens that stand for a line of the access file for some hours, so that a browser need not keep the secret. A token is
- * signed, and no node stores it. It ends early when its line leaves the file. Thread-safe.
+ * Tokens that stand for a line of the access file, so that a browser or a Nacos client need not send its secret each
+ * time. A token is signed, contains nothing secret, and no node stores it. It has the rights that its line has now, and
+ * ends early when its name or secret leaves the file. Thread-safe.
  *
- * <p>The key follows from the cluster secret, so a token is valid at every node behind a load balancer. A node without a
- * cluster secret draws a key, and its tokens end with the process.
+ * <p>The key never follows from the access file, whose readers could then make tokens. It follows from the cluster
+ * secret, so a token is valid at every node. A node without one uses its TLS key, so tokens outlast a restart. A node with
+ * neither draws a key.
  */
-final class LoginTokens {
-    static final Duration LIFE = Duration.ofHours(12);
+public final class LoginTokens {
+    /** Where a token is accepted. Nacos clients send theirs in URLs, so it must not open the other protocols. */
+    public enum Use {
+        PAGE("login", Duration.ofHours(12)),
+        NACOS("nacos", Duration.ofHours(1));
 
-    private static final String ALGORITHM = "HmacSHA256";
-    private static final int LARGEST_SECRET_FILE = 1 << 20;
+        private final String prefix;
+        private final Duration life;
 
-    /** The end in seconds since the epoch, the name, and the signature. No generated secret has a dot. */
-    private static final Pattern FORM = Pattern.compile("login\\.([0-9]{1,12})\\.([\\w-]{1,700})\\.[\\w-]{43}");
-
-    private final SecretKeySpec key;
-    private final InstantSource wall;
-
-    LoginTokens(Optional<Path> clusterSecret, InstantSource wall, RandomGenerator random) {
-        // A pipe can be read only once, and the peers need its content.
-        String seed = clusterSecret
-                .filter(Files::isRegularFile)
-                .map(LoginTokens::read)
-                .orElseGet(() -> GeneratedSecret.generate(random));
-        key = new SecretKeySpec(GeneratedSecret.digest().digest(utf8("rollcall login token\n" + seed)), ALGORITHM);
-        this.wall = wall;
-    }
-
-    private static String read(Path file) {
-        try {
-            return String.join("\n", TextFile.read(file, LARGEST_SECRET_FILE).lines())
-                    .strip();
-        } catch (IOException unreadable) {
-            throw new InvalidConfigException(
-                    "cluster-secret-file: " + file + " cannot be read: " + TextFile.reason(unreadable));
+        Use(String prefix, Duration life) {
+            this.prefix = prefix;
+            this.life = life;
         }
     }
 
-    String issue(AccessFile.Entry entry) {
-        return token(entry, wall.instant().plus(LIFE).getEpochSecond());
+    private static final String ALGORITHM = "HmacSHA256";
+
+    /** The use, the end in seconds since the epoch, the name, and the signature. No generated secret has a dot. */
+    private static final Pattern FORM = Pattern.compile("[a-z]+\\.([0-9]{1,12})\\.([\\w-]{1,700})\\.[\\w-]{43}");
+
+    private final InstantSource wall;
+
+    /** The first one signs, and all are accepted. */
+    private volatile List<SecretKeySpec> keys;
+
+    LoginTokens(Optional<Path> tlsKey, InstantSource wall, RandomGenerator random) {
+        this.wall = wall;
+        // A pipe can be read only once, and TLS needs its content.
+        keys = List.of(key(tlsKey.filter(Files::isRegularFile)
+                .map(LoginTokens::read)
+                .orElseGet(() -> utf8(GeneratedSecret.generate(random)))));
     }
 
-    /** Returns the line that a token stands for; null if the text is no valid token. */
-    AccessFile.@Nullable Entry owner(String token, KnownCallers known) {
+    private static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException unreadable) {
+            throw new InvalidConfigException(
+                    "tls.key-file: " + file + " cannot be read: " + TextFile.reason(unreadable));
+        }
+    }
+
+    private static SecretKeySpec key(byte[] secret) {
+        MessageDigest digest = GeneratedSecret.digest();
+        digest.update(utf8("rollcall login token\n"));
+        return new SecretKeySpec(digest.digest(secret), ALGORITHM);
+    }
+
+    void signWith(List<byte[]> clusterSecrets) {
+        keys = clusterSecrets.stream().map(LoginTokens::key).toList();
+    }
+
+    String issue(Use use, AccessFile.Entry entry) {
+        return token(keys.get(0), use, entry, wall.instant().plus(use.life).getEpochSecond());
+    }
+
+    /** Returns the line that a token stands for; null if the text is no valid token for this use. */
+    AccessFile.@Nullable Entry owner(Use use, String token, KnownCallers known) {
         Matcher parts = FORM.matcher(token);
-        if (!parts.matches()) {
+        // No text in Base64 has one character more than a multiple of four.
+        if (!parts.matches() || parts.group(2).length() % 4 == 1) {
             return null;
         }
         long end = Long.parseLong(parts.group(1));
         if (end <= wall.instant().getEpochSecond()) {
             return null;
         }
-        return known.entries()
-                .filter(entry -> encoded(utf8(entry.identity().name())).equals(parts.group(2)))
-                .filter(entry -> MessageDigest.isEqual(utf8(token(entry, end)), utf8(token)))
-                .findFirst()
-                .orElse(null);
+        String name = new String(Base64.getUrlDecoder().decode(parts.group(2)), StandardCharsets.UTF_8);
+        for (AccessFile.Entry entry : known.lines(name)) {
+            for (SecretKeySpec key : keys) {
+                if (MessageDigest.isEqual(utf8(token(key, use, entry, end)), utf8(token))) {
+                    return entry;
+                }
+            }
+        }
+        return null;
     }
 
-    private String token(AccessFile.Entry entry, long end) {
-        String head = "login." + end + "." + encoded(utf8(entry.identity().name())) + ".";
+    private static String token(SecretKeySpec key, Use use, AccessFile.Entry entry, long end) {
+        String head = use.prefix + "." + end + "." + encoded(utf8(entry.identity().name())) + ".";
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

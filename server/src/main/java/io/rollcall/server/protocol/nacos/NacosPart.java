@@ -76,7 +76,7 @@ public final class NacosPart implements Feature.Part {
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming = new Naming(node.registry(), environment.wall(), access == null ? null : access.audit());
         ServiceListings listings = new ServiceListings(node.reader(), environment.wall(), node.budget());
-        Logins logins = new Logins(config, access, environment.wall(), environment.random());
+        Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), loop);
         leases = new ConnectionLeases(naming, memory, loop);
         sessions = new GrpcSessions(config, leases, hub, logins, node.http().connections(), memory);

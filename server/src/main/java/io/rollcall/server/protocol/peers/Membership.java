@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.raft.PersistentStore;
@@ -90,6 +91,10 @@ final class Membership implements Feature.Part, Peers {
         TlsFiles tls = node.tls();
         ClusterSecret secret =
                 config.get(Keys.CLUSTER_SECRET_FILE).map(ClusterSecret::read).orElse(null);
+        AccessControl access = node.access();
+        if (secret != null && access != null) {
+            access.credentials().signTokensWith(secret.all());
+        }
         transport = environment.peerTransport(transport(secret, tls));
         replicator = new PeerReplicator(
                 replica,

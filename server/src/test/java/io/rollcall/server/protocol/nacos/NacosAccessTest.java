@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos;
 
+import io.rollcall.server.process.RollcallProcess;
 import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
 import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ class NacosAccessTest {
 
     private static AccessList access;
     private static NacosNode node;
+    private static String clusterSecret;
 
     @BeforeAll
     static void start(@TempDir Path folder) {
@@ -31,7 +33,8 @@ class NacosAccessTest {
                 .addShop("register=SHOP*")
                 .add("reader", "read@dev")
                 .add("leaver", "register=*");
-        node = new NacosNode("access.file=" + access.path());
+        clusterSecret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
+        node = new NacosNode("access.file=" + access.path(), clusterSecret);
     }
 
     @AfterAll
@@ -60,7 +63,7 @@ class NacosAccessTest {
     @Test
     void without_a_valid_token_nothing_is_read_or_changed() {
         String token = token(node, "shop");
-        String changed = token.substring(0, token.lastIndexOf('.') + 1) + "A".repeat(48);
+        String changed = token.substring(0, token.lastIndexOf('.') + 1) + "A".repeat(43);
         GrpcClient client = node.connect();
         for (String wrong : List.of("", "anonymous", "a.b.c", changed)) {
             client.token = wrong;
@@ -71,6 +74,24 @@ class NacosAccessTest {
         login(node, "shop", "wrong").expect(403);
         assertThat(node.ids("SHOP-OPEN")).isEmpty();
         assertThat(token).doesNotContain(AccessList.secret("shop"));
+    }
+
+    @Test
+    void a_token_opens_only_the_protocol_that_issued_it() {
+        String ofPage = node.local.get("/page/token", "Authorization", AccessList.basic("shop")).json().path("token").asText();
+        String ofNacos = token(node, "shop");
+
+        node.get("/ns/service/list?accessToken=" + ofNacos).expect(200);
+        node.get("/ns/service/list?accessToken=" + ofPage).expect(403);
+        node.local.get("/api/v1/identity", "Authorization", "Bearer " + ofPage).expect(200);
+        node.local.get("/api/v1/identity", "Authorization", "Bearer " + ofNacos).expect(401);
+    }
+
+    @Test
+    void a_node_with_only_the_same_access_file_refuses_the_token() {
+        try (NacosNode stranger = new NacosNode("access.file=" + access.path())) {
+            stranger.get("/ns/service/list?accessToken=" + token(node, "shop")).expect(403);
+        }
     }
 
     @Test
@@ -142,8 +163,7 @@ class NacosAccessTest {
         TestIdentity identity = authority.issue("node");
         String token = token(node, "shop");
         try (NacosNode secured = new NacosNode(
-                        "access.file=" + access.path(),
-                        "tls.key-file=" + identity.key(),
+                        "access.file=" + access.path(), clusterSecret, "tls.key-file=" + identity.key(),
                         "tls.certificates-file=" + identity.certificate());
                 GrpcClient client = new GrpcClient(
                         secured.port(),

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
@@ -66,6 +67,6 @@ public record Admission(AccessControl access, AccessFile.@Nullable Entry entry, 
                         || admission.entry == null
                         || AccessJournal.claimedName(request, admission.access).isEmpty()
                 ? Optional.empty()
-                : Optional.of(admission.access.credentials().loginToken(admission.entry));
+                : Optional.of(admission.access.credentials().loginToken(LoginTokens.Use.PAGE, admission.entry));
     }
 }

@@ -133,10 +133,9 @@ public final class GrpcRequests {
                     "the request has " + payload.body().length + " bytes; " + limit.name() + " allows "
                             + config.get(limit) + " KiB");
         }
-        return logins.byToken(session.origin(), payload.token()).thenCompose(login -> {
-            sessions.loggedIn(session, login);
-            return handler.answer(session, Fields.parseRequest(payload.body()), login.caller());
-        });
+        Logins.Login login = logins.byToken(session.origin(), payload.token());
+        sessions.loggedIn(session, login);
+        return handler.answer(session, Fields.parseRequest(payload.body()), login.caller());
     }
 
     private static Service service(Fields request) {

@@ -23,8 +23,8 @@ public record LoginResource(Logins logins) {
             Fields fields = HttpRequests.parameters(request, body);
             return logins.issue(HttpRequests.origin(request), fields.text("username"), fields.text("password"))
                     .thenApply(token -> HttpRequests.json(json -> {
-                        json.writeStringField("accessToken", token.text());
-                        json.writeNumberField("tokenTtl", token.lifetime().toSeconds());
+                        json.writeStringField("accessToken", token);
+                        json.writeNumberField("tokenTtl", Logins.LOGIN_INTERVAL.toSeconds());
                     }));
         });
     }

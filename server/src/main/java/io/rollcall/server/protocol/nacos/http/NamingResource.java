@@ -200,7 +200,7 @@ public record NamingResource(Naming naming, ServiceListings listings, Logins log
             String token = Objects.requireNonNullElse(request.getHeader("accessToken"), fields.text("accessToken"));
             CompletableFuture<Logins.Login> login = token.isEmpty() && fields.has("password")
                     ? logins.byPassword(origin, fields.text("username"), fields.text("password"))
-                    : logins.byToken(origin, token);
+                    : completedFuture(logins.byToken(origin, token));
             return login.thenCompose(known -> action.apply(fields, known.caller()));
         });
     }

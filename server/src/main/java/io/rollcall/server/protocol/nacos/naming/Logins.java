@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
+import io.rollcall.server.platform.access.LoginTokens;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -25,11 +26,16 @@ import org.jspecify.annotations.Nullable;
 public final class Logins {
     static final String PROTOCOL = "Nacos";
 
-    /** For a client with a user name that needs none. It is short-lived, so that an access file can be added. */
-    private static final Token ANONYMOUS = new Token("anonymous", Duration.ofMinutes(1));
+    /**
+     * How often clients are told to log in. Most do not log in when they are refused, so this is how long they may stay
+     * locked out after their token has ended early.
+     */
+    public static final Duration LOGIN_INTERVAL = Duration.ofMinutes(1);
+
+    /** The token of a client with a user name that needs none. */
+    private static final String ANONYMOUS = "anonymous";
 
     private final @Nullable AccessControl access;
-    private final AccessTokens tokens;
     private final boolean hasTls;
     private final boolean requiresTls;
 
@@ -39,13 +45,11 @@ public final class Logins {
     /** A client that may send requests. An anonymous one has no line of the access file. */
     public record Login(Caller caller, AccessFile.@Nullable Entry line) {}
 
-    public record Token(String text, Duration lifetime) {}
+    
 
     /** A node without an access file has no {@code access}, and admits all clients. */
-    public Logins(Config config, @Nullable AccessControl access, InstantSource wall, RandomGenerator random) {
+    public Logins(Config config, @Nullable AccessControl access) {
         this.access = access;
-        tokens = new AccessTokens(
-                name -> access == null ? List.of() : access.credentials().lines(name), wall, random);
         hasTls = config.get(Keys.TLS_KEY_FILE).isPresent();
         requiresTls = hasTls && config.get(Keys.TLS_REQUIRED);
     }
@@ -54,21 +58,20 @@ public final class Logins {
         return access == null || access.admitsAnonymous();
     }
 
-    public CompletableFuture<Token> issue(Origin origin, String name, String password) {
+    /** Returns a token. */
+    public CompletableFuture<String> issue(Origin origin, String name, String password) {
         return byPassword(origin, name, password)
-                .thenApply(login -> login.line() == null
+                .thenApply(login -> access == null || login.line() == null
                         ? ANONYMOUS
-                        : new Token(tokens.issue(login.line(), password), AccessTokens.LIFETIME));
+                        : access.credentials().loginToken(LoginTokens.Use.NACOS, login.line()));
     }
 
     /** Checks a token, which is empty if the request has none. */
-    public CompletableFuture<Login> byToken(Origin origin, String token) {
-        if (access == null || token.isEmpty()) {
-            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
-        }
-        return tokens.open(token)
-                .map(content -> byPassword(origin, content.name(), content.secret()))
-                .orElseGet(() -> completedFuture(decide(origin, "", Verdict.Refused.UNKNOWN)));
+    public Login byToken(Origin origin, String token) {
+        Verdict verdict = access == null || token.isEmpty()
+                ? Verdict.Refused.NOTHING_SENT
+                : access.credentials().checkToken(LoginTokens.Use.NACOS, token);
+        return decide(origin, "", verdict);
     }
 
     /** Completes at once, unless a chosen password is checked for the first time. */
