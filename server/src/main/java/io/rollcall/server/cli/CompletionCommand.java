@@ -1,5 +1,6 @@
 package io.rollcall.server.cli;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PrintedText;
@@ -42,7 +43,7 @@ final class CompletionCommand implements Subcommand {
                             case "bash", "zsh" -> AutoComplete.bash("rollcall", rollcall);
                             case "fish" -> FishCompletion.script(rollcall);
                             default ->
-                                throw new CommandFailedException("'" + PrintedText.printable(shell)
+                                throw new CommandFailedException("'" + Words.printable(shell)
                                         + "' is no shell that can be completed; use bash, zsh or fish");
                         });
         console.out().flush();

@@ -23,7 +23,7 @@ final class HelpCommand implements Subcommand {
     private static final int WIDTH = 76;
 
     @Parameters(
-            index = "0..*",
+            
             arity = "0..*",
             paramLabel = "COMMAND",
             description = "A command, or settings to list all settings.")

@@ -1,5 +1,6 @@
 package io.rollcall.server.node;
 
+import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import java.io.IOException;
@@ -18,9 +19,8 @@ public final class HttpAddress {
         String bind = config.get(Keys.BIND);
         // Loopback is a whole network on Linux: localhost does not reach a server on 127.0.0.2.
         boolean local = bind.equals("127.0.0.1") || bind.equals("0.0.0.0");
-        String host = local ? "localhost" : bind.contains(":") ? "[" + bind + "]" : bind;
         String scheme = config.get(Keys.TLS_KEY_FILE).isPresent() ? "https" : "http";
-        return scheme + "://" + host + ":" + port;
+        return scheme + "://" + HostAndPort.join(local ? "localhost" : bind, port);
     }
 
     /** Returns why the node could not listen, and the key that must change; empty if the port is in use. */

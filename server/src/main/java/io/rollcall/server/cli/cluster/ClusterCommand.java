@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
@@ -24,13 +26,7 @@ import picocli.CommandLine.Mixin;
         description =
                 "Shows the cluster as one node sees it, and what is wrong. Each node has a view of its own: ask others"
                         + " with --at.")
-public final class ClusterCommand implements Subcommand {
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
+public final class ClusterCommand extends NodeCommand {
     @Override
     public int run(Console console) {
         return show(at.connect(console), json, console);
@@ -43,7 +39,7 @@ public final class ClusterCommand implements Subcommand {
         }
         NodeReport report = NodeReport.ask(node);
         ClusterDocument cluster = report.cluster();
-        console.out().println(PrintedText.printable(cluster.mesh().summary()));
+        console.out().println(Words.printable(cluster.mesh().summary()));
         console.out().println();
         nodes(cluster).print(console.out());
         if (!cluster.peers().isEmpty()) {
@@ -56,15 +52,15 @@ public final class ClusterCommand implements Subcommand {
                     raft.members().stream().map(RaftDocument.Member::name).collect(Collectors.joining(", "));
             console.out().println();
             console.out()
-                    .println(PrintedText.printable(
+                    .println(Words.printable(
                             "Persistent entries: stored by " + names + "; " + raft.leader() + " leads"));
         }
         List<Finding> problems = report.problems();
         console.out().println();
         console.out().println(problems.isEmpty() ? "No problem is known." : "Problems:");
         for (Finding problem : problems) {
-            console.out().println("- " + PrintedText.printable(problem.what()));
-            console.out().println("  Look at " + PrintedText.printable(problem.change()));
+            console.out().println("- " + Words.printable(problem.what()));
+            console.out().println("  Look at " + Words.printable(problem.change()));
         }
         return 0;
     }
@@ -72,11 +68,7 @@ public final class ClusterCommand implements Subcommand {
     private static TextTable nodes(ClusterDocument cluster) {
         TextTable table = new TextTable("NODE", "INSTANCES", "LAST CONTACT", "STATE");
         for (ClusterDocument.Node node : cluster.nodes()) {
-            table.add(
-                    PrintedText.of(node.name()),
-                    PrintedText.of(Integer.toString(node.homes())),
-                    PrintedText.of(heard(node)),
-                    PrintedText.of(state(node, cluster.peers())));
+            table.add(node.name(), Integer.toString(node.homes()), heard(node), state(node, cluster.peers()));
         }
         return table;
     }
@@ -86,7 +78,7 @@ public final class ClusterCommand implements Subcommand {
             return "now";
         }
         Long millis = node.vouchedMillisAgo();
-        return millis != null ? PrintedText.time(Duration.ofMillis(millis)) + " ago" : "never";
+        return millis != null ? Words.time(Duration.ofMillis(millis)) + " ago" : "never";
     }
 
     private static String state(ClusterDocument.Node node, List<ClusterDocument.Peer> peers) {
@@ -110,10 +102,7 @@ public final class ClusterCommand implements Subcommand {
     private static TextTable peers(List<ClusterDocument.Peer> peers) {
         TextTable table = new TextTable("PEER", "NODE", "LINK");
         for (ClusterDocument.Peer peer : peers) {
-            table.add(
-                    PrintedText.of(peer.address()),
-                    PrintedText.of(Objects.requireNonNullElse(peer.node(), "?")),
-                    PrintedText.of(link(peer.link())));
+            table.add(peer.address(), Objects.requireNonNullElse(peer.node(), "?"), link(peer.link()));
         }
         return table;
     }
@@ -124,7 +113,7 @@ public final class ClusterCommand implements Subcommand {
             case "DUPLICATE" -> "the same node as another peer";
             case "NEW" -> "not tried yet";
             case "ONE_WAY" -> "one way: it does not reach this node";
-            default -> PrintedText.words(name);
+            default -> Words.words(name);
         };
     }
 }

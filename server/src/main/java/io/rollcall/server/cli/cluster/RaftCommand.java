@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.cli.remote.NodeCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -35,13 +36,7 @@ public final class RaftCommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Sends one request and prints the answer, by default as JSON. */
-    abstract static class Request implements Subcommand {
-        @Mixin
-        private final NodeOptions at = new NodeOptions();
-
-        @Mixin
-        final JsonOption json = new JsonOption();
-
+    abstract static class Request extends NodeCommand {
         abstract JsonNode send(NodeClient node, Console console);
 
         void print(JsonNode answer, NodeClient node, Console console) {
@@ -94,7 +89,6 @@ public final class RaftCommand {
                         throw refused;
                     }
                     console.err().println("the new member is still catching up");
-                    console.err().flush();
                 }
             }
         }

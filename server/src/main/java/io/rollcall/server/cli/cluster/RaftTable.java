@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
@@ -15,16 +16,16 @@ record RaftTable(RaftDocument status) {
     private static final String UNKNOWN = "-";
 
     void print(PrintWriter out) {
-        out.println(PrintedText.printable(summary()));
+        out.println(Words.printable(summary()));
         if (status.why() != null) {
-            out.println("Reason: " + PrintedText.printable(status.why()));
+            out.println("Reason: " + Words.printable(status.why()));
         }
         if (status.staleBecause() != null) {
-            out.println("Its entries may be old: " + PrintedText.printable(status.staleBecause()));
+            out.println("Its entries may be old: " + Words.printable(status.staleBecause()));
         }
         for (Member member : status.members()) {
             if (member.isDifferent()) {
-                out.println("Its entries differ from those of " + PrintedText.printable(member.name()) + ".");
+                out.println("Its entries differ from those of " + Words.printable(member.name()) + ".");
             }
         }
         if (status.disk() != null && status.disk().nearlyFull()) {
@@ -46,7 +47,7 @@ record RaftTable(RaftDocument status) {
             case "RUNNING" ->
                 node + (status.leader() == null ? " knows no leader." : " runs, and " + status.leader() + " leads.")
                         + " Persistent entries: " + status.entries() + ".";
-            default -> node + " is in the state " + PrintedText.words(status.state()) + ".";
+            default -> node + " is in the state " + Words.words(status.state()) + ".";
         };
     }
 
@@ -55,7 +56,7 @@ record RaftTable(RaftDocument status) {
         table.add(
                 PrintedText.of(member.name()),
                 PrintedText.of(Objects.toString(member.address(), UNKNOWN)),
-                PrintedText.of(PrintedText.words(role)),
+                PrintedText.of(Words.words(role)),
                 reachable(member.reachable()),
                 PrintedText.of(Objects.toString(member.lag(), UNKNOWN)));
     }

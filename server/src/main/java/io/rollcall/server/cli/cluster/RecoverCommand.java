@@ -41,7 +41,7 @@ final class RecoverCommand implements Subcommand {
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
     @Parameters(
-            index = "0..*",
+            
             arity = "1..*",
             paramLabel = "DIR",
             description = "The directory with the name of the node, below its data-dir. Copies of the directories of"
@@ -109,11 +109,11 @@ final class RecoverCommand implements Subcommand {
         TextTable table = new TextTable("MEMBER", "ENTRIES", "LAST WRITE", "LOG", "DIRECTORY");
         for (StoppedMember survivor : recovery.survivors()) {
             table.add(
-                    PrintedText.of(survivor.id()),
-                    PrintedText.of(Integer.toString(survivor.state().entries().size())),
-                    PrintedText.of(lastWrite(survivor)),
-                    PrintedText.of("entry " + survivor.index() + " of term " + survivor.term()),
-                    PrintedText.of(survivor.directory().toString()));
+                    survivor.id(),
+                    Integer.toString(survivor.state().entries().size()),
+                    lastWrite(survivor),
+                    "entry " + survivor.index() + " of term " + survivor.term(),
+                    survivor.directory().toString());
         }
         table.print(out);
         out.println();

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = "Brings the entries in a file back. Entries that the file does not have stay as they are.")
-final class SnapshotRestore implements Subcommand {
+final class SnapshotRestore extends NodeCommand {
     private static final int MAX_NAMES = 20;
     private static final double MIB = 1 << 20;
 
@@ -53,12 +55,6 @@ final class SnapshotRestore implements Subcommand {
             names = "--missing-only",
             description = "Adds the entries that are missing, and leaves those that have changed.")
     private boolean missingOnly;
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     record Restored(
             String saved,
@@ -157,14 +153,13 @@ final class SnapshotRestore implements Subcommand {
         print(plan.changed(), missingOnly ? "changed since, left as they are" : "changed since, to be set back", out);
         out.println("  " + plan.same() + " the same");
         out.println("Entries that are not in the file, and stay: " + plan.others());
-        out.flush();
     }
 
     private static void print(Collection<InstanceKey> keys, String what, PrintWriter out) {
         out.println("  " + keys.size() + " " + what);
         keys.stream()
                 .limit(MAX_NAMES)
-                .forEach(key -> out.println("    " + PrintedText.printable(key.app() + " " + key.id())));
+                .forEach(key -> out.println("    " + Words.printable(key.app() + " " + key.id())));
         if (keys.size() > MAX_NAMES) {
             out.println("    and " + (keys.size() - MAX_NAMES) + " more");
         }
@@ -176,7 +171,7 @@ final class SnapshotRestore implements Subcommand {
             return;
         }
         for (RestoreDocument.Left left : sender.left()) {
-            out.println("Not restored: " + PrintedText.printable(left.app() + " " + left.id() + ": " + left.why()));
+            out.println("Not restored: " + Words.printable(left.app() + " " + left.id() + ": " + left.why()));
         }
         out.println("Restored " + entries(sender.restored()) + ".");
     }

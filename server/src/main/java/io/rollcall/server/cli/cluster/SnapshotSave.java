@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /** Saves all persistent entries of a cluster to a file that only its owner can read. */
 @Command(name = "save", description = "Saves the persistent entries as they are at one moment.")
-final class SnapshotSave implements Subcommand {
+final class SnapshotSave extends NodeCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
     private Path file = Path.of("");
 
@@ -33,12 +34,6 @@ final class SnapshotSave implements Subcommand {
             names = "--stale",
             description = "Saves what this node has, even if it may lack changes because there is no leader.")
     private boolean stale;
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     record Saved(String file, long entries, long seq, int bytes) {}
 

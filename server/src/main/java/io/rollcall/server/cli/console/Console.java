@@ -7,7 +7,10 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Environment variables, output streams and clocks of a command. Results go to {@code out}, progress and errors to {@code err}. */
+/**
+ * Environment variables, output streams and clocks of a command. Results go to {@code out}, progress and errors to
+ * {@code err}. Both flush each line.
+ */
 public record Console(
         Map<String, String> environment,
         PrintWriter out,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Help.Ansi.Style;
  */
 public record PrintedText(String plain, Optional<Style> colour) {
     public static PrintedText of(String text) {
-        return new PrintedText(printable(text), Optional.empty());
+        return new PrintedText(Words.printable(text), Optional.empty());
     }
 
     /** Returns the words for a status that has the name {@code name} in the API. */
@@ -25,27 +25,7 @@ public record PrintedText(String plain, Optional<Style> colour) {
                     case "DOWN" -> Style.fg_red;
                     default -> Style.fg_yellow;
                 };
-        return new PrintedText(words(name), Optional.of(colour));
-    }
-
-    /** Returns a constant of the API, such as {@code OUT_OF_SERVICE}, in words. */
-    public static String words(String constant) {
-        return Words.words(constant);
-    }
-
-    /** Returns a time in its largest unit, such as {@code 5m}. */
-    public static String time(Duration time) {
-        return Words.time(time);
-    }
-
-    /** Returns a name as it is typed at a shell, in quotes if it needs them. */
-    public static String argument(String name) {
-        return Words.argument(name);
-    }
-
-    /** Replaces control characters, and those that change the direction of text or are invisible. */
-    public static String printable(String text) {
-        return Words.printable(text);
+        return new PrintedText(Words.words(name), Optional.of(colour));
     }
 
     int width() {

@@ -12,7 +12,12 @@ public final class TextTable {
     private final List<List<PrintedText>> rows = new ArrayList<>();
 
     public TextTable(String... headings) {
-        rows.add(Arrays.stream(headings).map(PrintedText::of).toList());
+        add(headings);
+    }
+
+    /** Adds a row without colours. */
+    public void add(String... cells) {
+        rows.add(Arrays.stream(cells).map(PrintedText::of).toList());
     }
 
     /** Adds a row with one cell for each heading. */

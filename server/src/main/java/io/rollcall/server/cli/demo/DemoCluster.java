@@ -127,7 +127,6 @@ public final class DemoCluster implements AutoCloseable {
 
     private synchronized void say(String line) {
         out.println(line);
-        out.flush();
     }
 
     /** Waits until the nodes are ready, prints their addresses, and waits until the last one has ended. */

@@ -80,15 +80,10 @@ public final class DemoCommand extends SettingsCommand {
         if (config.get(DnsFeature.PORT).isPresent()) {
             return settings;
         }
-        try {
-            // A demo on any free port may be one of several that start at the same time.
-            int wish = DemoCluster.DNS_PORT;
-            boolean takesWish =
-                    config.get(Keys.PORT) != 0 && FreePorts.find(List.of(wish)).contains(wish);
-            return settings.with(DnsFeature.PORT, String.valueOf(takesWish ? wish : 0));
-        } catch (IOException none) {
-            throw new UncheckedIOException("no port is free for the demo: " + none.getMessage(), none);
-        }
+        // A demo on any free port may be one of several that start at the same time.
+        int wish = DemoCluster.DNS_PORT;
+        boolean takesWish = config.get(Keys.PORT) != 0 && freePorts(List.of(wish)).contains(wish);
+        return settings.with(DnsFeature.PORT, String.valueOf(takesWish ? wish : 0));
     }
 
     /** Uses the configured port. Without one, it uses the first free port of 8761 to 8763, or any free port. */
@@ -97,15 +92,14 @@ public final class DemoCommand extends SettingsCommand {
         if (!config.setting(Keys.PORT).source().equals("default")) {
             return config;
         }
+        List<Integer> free = freePorts(DemoCluster.PORTS);
+        int port = DemoCluster.PORTS.stream().filter(free::contains).findFirst().orElse(free.get(0));
+        return port == config.get(Keys.PORT) ? config : settings.with(Keys.PORT, String.valueOf(port)).config();
+    }
+
+    private static List<Integer> freePorts(List<Integer> wishes) {
         try {
-            List<Integer> free = FreePorts.find(DemoCluster.PORTS);
-            int port = DemoCluster.PORTS.stream()
-                    .filter(free::contains)
-                    .findFirst()
-                    .orElse(free.get(0));
-            return port == config.get(Keys.PORT)
-                    ? config
-                    : settings.with(Keys.PORT, String.valueOf(port)).config();
+            return FreePorts.find(wishes);
         } catch (IOException none) {
             throw new UncheckedIOException("no port is free for the demo: " + none.getMessage(), none);
         }
@@ -121,7 +115,6 @@ public final class DemoCommand extends SettingsCommand {
         out.println(Demo.HEADLINE);
         NodeProcess.greet(config, node.port(), out);
         Demo.hints(url, Demo.dig(config, node.part(DnsServer.class).port())).forEach(out::println);
-        out.flush();
         demo.start();
         return NodeProcess.awaitExit();
     }

@@ -60,16 +60,15 @@ record AddressCheck(Config config) implements Check {
     /** One port cannot serve both protocols, so one of the two keys has the port of the other. */
     private void findRaftPorts(List<Finding> found) {
         int port = config.get(Keys.PORT);
-        List<Member> members = config.get(Keys.RAFT_MEMBERS);
         List<NamedHost> nodes = named(config.get(Keys.PEERS));
-        for (Member member : members) {
+        for (Member member : config.get(Keys.RAFT_MEMBERS)) {
             boolean isSelf = member.id().equals(config.get(Keys.NAME));
             boolean isNode = nodes.contains(new NamedHost(member.host(), member.port()));
             if (member.port() == port && (isSelf || isNode)) {
                 found.add(Finding.problem(
                         "raft.members gives " + member.id() + " the port " + port
                                 + ", on which nodes answer HTTP. Raft needs a port of its own.",
-                        new ConfigLine(config).with(Keys.RAFT_MEMBERS, withPorts(members, port))));
+                        new ConfigLine(config).withRaftPorts(each -> each.port() == port ? port + TO_RAFT : each.port())));
                 return;
             }
             if (isNode) {
@@ -81,16 +80,7 @@ record AddressCheck(Config config) implements Check {
         }
     }
 
-    private static String withPorts(List<Member> members, int wrong) {
-        return members.stream()
-                .map(member -> member.id() + "@"
-                        + new Member(
-                                        member.id(),
-                                        member.host(),
-                                        member.port() == wrong ? wrong + TO_RAFT : member.port())
-                                .address())
-                .collect(Collectors.joining(","));
-    }
+    
 
     private String withPeers(UnaryOperator<String> change) {
         return new ConfigLine(config)

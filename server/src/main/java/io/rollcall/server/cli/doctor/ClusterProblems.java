@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
@@ -69,7 +70,7 @@ final class ClusterProblems {
     }
 
     private void findLinks() {
-        for (ClusterDocument.MissingLink missing : cluster.mesh().missing()) {
+        for (ClusterReport.Missing missing : cluster.mesh().missing()) {
 
             String address = missing.what();
             String name = missing.node() == null ? address : "Node " + missing.node() + " (" + address + ")";

@@ -1,5 +1,10 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.raft.model.Member;
+import io.rollcall.client.model.HostAndPort;
+import java.util.stream.Collectors;
+import java.util.function.ToIntFunction;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 
@@ -18,6 +23,14 @@ record ConfigLine(Config config) {
             return source.substring(VARIABLE.length()) + "=" + value;
         }
         return key.name() + ": " + value + (source.startsWith("file ") ? "   (" + source + ")" : "");
+    }
+
+    /** Returns the line of {@code raft.members} with other ports. */
+    String withRaftPorts(ToIntFunction<Member> port) {
+        String members = config.get(Keys.RAFT_MEMBERS).stream()
+                .map(each -> each.id() + "@" + HostAndPort.join(each.host(), port.applyAsInt(each)))
+                .collect(Collectors.joining(","));
+        return with(Keys.RAFT_MEMBERS, members);
     }
 
     /** Returns the line that sets a key now; with {@code FILE} if it has no value. */

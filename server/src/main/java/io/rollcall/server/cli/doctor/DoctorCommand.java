@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.platform.logging.Words;
 import ch.qos.logback.classic.Level;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -121,9 +122,9 @@ public final class DoctorCommand extends SettingsCommand {
             PrintedText result = new PrintedText(
                     String.format("%-8s", word(finding)),
                     isProblem(finding) ? Optional.of(Style.fg_red) : Optional.empty());
-            console.out().println(result + PrintedText.printable(finding.what()));
+            console.out().println(result + Words.printable(finding.what()));
             if (!finding.change().isEmpty()) {
-                console.out().println("        " + PrintedText.printable(finding.change()));
+                console.out().println("        " + Words.printable(finding.change()));
             }
         }
     }

@@ -22,24 +22,15 @@ record EurekaServerCheck(Config config, List<PeerAddress> servers, RegistryHttp 
 
     @Override
     public List<Finding> run() {
-        List<Finding> found = new ArrayList<>();
-        for (PeerAddress server : servers) {
-            found.add(check(server.address()));
-        }
-        return found;
+        return servers.stream().map(server -> check(server.address())).toList();
     }
 
     private Finding check(String url) {
         // Without credentials: every node refuses the request in the same recognizable way.
         RegistryAddress address = RegistryAddress.parse(Keys.EUREKA_PEERS.name(), url);
+        URI version = URI.create(address.root() + "api/v1/version");
         try {
-            RegistryHttp.Answer answer = http.await(
-                    address,
-                    http.start(
-                            http.request(address, URI.create(address.root() + "api/v1/version"))
-                                    .build(),
-                            MAX_ANSWER_BYTES));
-            if (!isNode(answer)) {
+            if (!isNode(http.send(address, http.request(address, version), MAX_ANSWER_BYTES))) {
                 return Finding.ok(url + " answers, and is no Rollcall node.");
             }
         } catch (CommandFailedException failed) {

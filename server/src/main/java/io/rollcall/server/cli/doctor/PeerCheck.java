@@ -27,11 +27,7 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
 
     @Override
     public List<Finding> run() {
-        List<Finding> found = new ArrayList<>();
-        for (PeerAddress other : others) {
-            found.add(check(other.address()));
-        }
-        return found;
+        return others.stream().map(other -> check(other.address())).toList();
     }
 
     private Finding check(String address) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import java.util.function.IntFunction;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.demo.FreePorts;
 import io.rollcall.server.node.Features;
@@ -25,7 +26,7 @@ record PortCheck(Config config) implements Check {
     public List<Finding> run() {
         List<Finding> found = new ArrayList<>();
         int port = config.get(Keys.PORT);
-        found.add(check(config.get(Keys.BIND), port, Keys.PORT, free -> Integer.toString(free)));
+        found.add(check(config.get(Keys.BIND), port, Keys.PORT));
         List<Member> members = config.get(Keys.RAFT_MEMBERS);
         if (members.size() > 1) {
             members.stream()
@@ -34,7 +35,7 @@ record PortCheck(Config config) implements Check {
                             config.get(Keys.RAFT_BIND).orElse(self.host()),
                             self.port(),
                             Keys.RAFT_MEMBERS,
-                            free -> text(members, self, free))));
+                            free -> new ConfigLine(config).withRaftPorts(each -> each.equals(self) ? free : each.port()))));
         }
         for (Feature feature : Features.on(Features.ALL, config)) {
             feature.ports(config).forEach(own -> found.add(check(own)));
@@ -43,7 +44,7 @@ record PortCheck(Config config) implements Check {
     }
 
     private Finding check(Feature.OwnPort port) {
-        Finding tcp = check(port.host(), port.number(), port.key(), free -> Integer.toString(free));
+        Finding tcp = check(port.host(), port.number(), port.key());
         if (tcp.result() != Finding.Result.OK || port.transport() == Feature.OwnPort.Transport.TCP) {
             return tcp;
         }
@@ -57,11 +58,12 @@ record PortCheck(Config config) implements Check {
         }
     }
 
-    private interface Value {
-        String with(int port);
+    private Finding check(String host, int port, Key<?> key) {
+        return check(host, port, key, free -> new ConfigLine(config).with(key, Integer.toString(free)));
     }
 
-    private Finding check(String host, int port, Key<?> key, Value value) {
+    /** @param change the line that sets another port */
+    private Finding check(String host, int port, Key<?> key, IntFunction<String> change) {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(host, port));
             return Finding.ok(port == 0 ? "The node will pick a free port." : "Port " + port + " is free.");
@@ -84,7 +86,7 @@ record PortCheck(Config config) implements Check {
                 + owner.map(PortOwner::toString).orElse("another process");
         return owner.filter(PortOwner::isNode).isPresent()
                 ? Finding.note(used + ". That is right if it is this node.")
-                : Finding.problem(used + ".", new ConfigLine(config).with(key, value.with(freeAfter(port))));
+                : Finding.problem(used + ".", change.apply(freeAfter(port)));
     }
 
     private static boolean isInUse(IOException failed) {
@@ -99,10 +101,5 @@ record PortCheck(Config config) implements Check {
         }
     }
 
-    private static String text(List<Member> members, Member changed, int port) {
-        return members.stream()
-                .map(member -> member.equals(changed) ? new Member(member.id(), member.host(), port) : member)
-                .map(member -> member.id() + "@" + member.address())
-                .collect(Collectors.joining(","));
-    }
+    
 }

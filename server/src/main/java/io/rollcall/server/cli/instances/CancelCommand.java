@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
@@ -14,18 +15,12 @@ import picocli.CommandLine.Mixin;
         name = "cancel",
         aliases = "deregister",
         description = "Removes an instance. It comes back if its client still runs, and the output says so.")
-public final class CancelCommand implements Subcommand {
-    @Mixin
-    private final InstanceArguments named = new InstanceArguments();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
+public final class CancelCommand extends InstanceCommand {
     record Cancelled(String app, String id, boolean comesBack) {}
 
     @Override
     public int run(Console console) {
-        InstanceClient instance = named.connect(console);
+        InstanceClient instance = connect(console);
         InstanceFacts before = instance.facts();
         instance.ask("DELETE", "");
         if (json.isWanted()) {
@@ -36,9 +31,9 @@ public final class CancelCommand implements Subcommand {
         if (before.isRenewed()) {
             String client = before.vouchedBy().isPresent()
                     ? "If its client runs, it"
-                    : "Its client renewed " + PrintedText.time(before.listed().sinceRenewal()) + " ago, so it";
+                    : "Its client renewed " + Words.time(before.listed().sinceRenewal()) + " ago, so it";
             console.out()
-                    .println(client + " will come back within " + PrintedText.time(before.renewalInterval())
+                    .println(client + " will come back within " + Words.time(before.renewalInterval())
                             + " unless you stop it.");
             console.out().println("To keep callers away from a running instance, use rollcall drain.");
         }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.RegistryChange;
@@ -70,10 +71,10 @@ final class ChangePrinter implements Flow.Subscriber<RegistryChange> {
         if (!gone && before == now) {
             what += ", with new data";
         } else if (!gone && before != null) {
-            what += ", was " + PrintedText.words(before.name());
+            what += ", was " + Words.words(before.name());
         }
         return console.wall().instant().atZone(ZoneId.systemDefault()).format(TIME) + "  "
-                + PrintedText.printable(change.key().app() + "  " + change.key().id()) + "  " + what;
+                + Words.printable(change.key().app() + "  " + change.key().id()) + "  " + what;
     }
 
     /** Returns a change as {@code GET /api/v1/watch} describes it. */

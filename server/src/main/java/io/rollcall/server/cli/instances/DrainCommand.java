@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -18,15 +19,9 @@ import picocli.CommandLine.Option;
 
 /** {@code rollcall drain}: takes an instance out of service, and waits until the clients that watch know it. */
 @Command(name = "drain", description = "Takes an instance out of service, and ends when all watching clients know it.")
-public final class DrainCommand implements Subcommand {
+public final class DrainCommand extends InstanceCommand {
     /** Each request waits at the node for a second, so that progress can be shown. */
     private static final String REQUEST = "/drain?wait=1s";
-
-    @Mixin
-    private final InstanceArguments named = new InstanceArguments();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     private Duration wait = Duration.ofSeconds(30);
 
@@ -40,7 +35,7 @@ public final class DrainCommand implements Subcommand {
 
     @Override
     public int run(Console console) {
-        InstanceClient instance = named.connect(console);
+        InstanceClient instance = connect(console);
         long start = console.nanos().getAsLong();
         JsonNode answer = instance.ask("POST", REQUEST);
         DrainDocument report = instance.node().as(DrainDocument.class, answer);
@@ -65,7 +60,7 @@ public final class DrainCommand implements Subcommand {
         if (report.pollers() > 0) {
             console.out()
                     .println("Others ask from time to time. Wait another "
-                            + PrintedText.time(Duration.ofMillis(report.slowestPollMillis() + 999))
+                            + Words.time(Duration.ofMillis(report.slowestPollMillis() + 999))
                             + " before you stop it.");
         }
         return 0;
@@ -80,7 +75,7 @@ public final class DrainCommand implements Subcommand {
         for (DrainDocument.Node node : report.nodes()) {
             String state = node.state();
             if (state.equals("BEHIND") || state.equals("UNANSWERED")) {
-                missing.add("node " + PrintedText.printable(node.name())
+                missing.add("node " + Words.printable(node.name())
                         + (state.equals("BEHIND") ? " lacks the change" : " does not answer"));
             }
         }

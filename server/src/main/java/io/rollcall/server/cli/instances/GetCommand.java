@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
@@ -14,16 +15,10 @@ import picocli.CommandLine.Mixin;
 
 /** {@code rollcall get}: shows one instance. */
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
-public final class GetCommand implements Subcommand {
-    @Mixin
-    private final InstanceArguments named = new InstanceArguments();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
+public final class GetCommand extends InstanceCommand {
     @Override
     public int run(Console console) {
-        return show(named.connect(console), json, console);
+        return show(connect(console), json, console);
     }
 
     static int show(InstanceClient instance, JsonOption json, Console console) {
@@ -39,14 +34,14 @@ public final class GetCommand implements Subcommand {
         line(
                 out,
                 "registered",
-                PrintedText.time(Duration.between(
+                Words.time(Duration.between(
                                 facts.registeredAt(), console.wall().instant()))
                         + " ago");
         line(out, "lease", lease(facts));
         facts.check().ifPresent(says -> line(out, "check", says));
         facts.listed()
                 .metadata()
-                .forEach((key, value) -> line(out, "metadata", PrintedText.printable(key + "=" + value)));
+                .forEach((key, value) -> line(out, "metadata", Words.printable(key + "=" + value)));
         return 0;
     }
 
@@ -56,13 +51,13 @@ public final class GetCommand implements Subcommand {
 
     private static String whose(InstanceFacts facts) {
         return facts.override()
-                .map(status -> ": an operator set " + PrintedText.words(status) + ", the instance says "
-                        + PrintedText.words(facts.document().stated()))
+                .map(status -> ": an operator set " + Words.words(status) + ", the instance says "
+                        + Words.words(facts.document().stated()))
                 .orElse("");
     }
 
     private static String address(ListedInstance listed) {
-        return PrintedText.printable(listed.hostName() + ", " + listed.ipAddr()
+        return Words.printable(listed.hostName() + ", " + listed.ipAddr()
                 + (listed.port() == null ? "" : ", port " + listed.port())
                 + (listed.securePort() == null ? "" : ", secure port " + listed.securePort()));
     }
@@ -73,12 +68,12 @@ public final class GetCommand implements Subcommand {
         }
         if (facts.vouchedBy().isPresent() && !facts.listed().held()) {
             return "kept by node " + facts.vouchedBy().get() + ", which listed it "
-                    + PrintedText.time(facts.listed().sinceRenewal()) + " ago";
+                    + Words.time(facts.listed().sinceRenewal()) + " ago";
         }
-        String renewed = "renewed " + PrintedText.time(facts.listed().sinceRenewal()) + " ago, ";
+        String renewed = "renewed " + Words.time(facts.listed().sinceRenewal()) + " ago, ";
         return renewed
                 + (facts.listed().held()
                         ? "expired, and held by self-preservation"
-                        : "ends in " + PrintedText.time(facts.listed().leaseLeft()));
+                        : "ends in " + Words.time(facts.listed().leaseLeft()));
     }
 }

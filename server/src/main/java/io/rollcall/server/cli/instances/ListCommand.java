@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.cli.console.Console;
@@ -24,19 +26,13 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rollcall ls}: lists applications, or the instances of one. */
 @Command(name = "ls", aliases = "list", description = "Lists all applications, or the instances of one.")
-public final class ListCommand implements Subcommand {
+public final class ListCommand extends NodeCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "APP",
             description = "Name of an application, in any letter case.")
     private @Nullable String app;
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     @Override
     public int run(Console console) {
@@ -66,13 +62,9 @@ public final class ListCommand implements Subcommand {
         overview.applications().stream()
                 .sorted(Comparator.comparing(OverviewDocument.Application::name))
                 .forEach(application -> table.add(
-                        PrintedText.of(application.name()),
-                        PrintedText.of(application.statuses().values().stream()
-                                .reduce(0, Integer::sum)
-                                .toString()),
-                        PrintedText.of(application.statuses().entrySet().stream()
-                                .map(count -> count.getValue() + " " + PrintedText.words(count.getKey()))
-                                .collect(Collectors.joining(", ")))));
+                        application.name(),
+ application.statuses().values().stream().reduce(0, Integer::sum).toString(),
+ application.statuses().entrySet().stream().map(count -> count.getValue() + " " + Words.words(count.getKey())).collect(Collectors.joining(", "))));
         table.print(out);
     }
 
@@ -100,6 +92,6 @@ public final class ListCommand implements Subcommand {
         if (instance.vouchedBy() != null && !instance.held()) {
             return "at node " + instance.vouchedBy();
         }
-        return PrintedText.time(instance.sinceRenewal()) + (instance.held() ? " ago, held" : " ago");
+        return Words.time(instance.sinceRenewal()) + (instance.held() ? " ago, held" : " ago");
     }
 }

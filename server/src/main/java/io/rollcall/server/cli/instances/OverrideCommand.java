@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -17,12 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "override",
         description = "Sets a status that counts more than what the instance says, or removes it again.")
-public final class OverrideCommand implements Subcommand {
+public final class OverrideCommand extends InstanceCommand {
     private static final String NONE = "NONE";
     private static final String UNKNOWN = InstanceStatus.UNKNOWN.name();
-
-    @Mixin
-    private final InstanceArguments named = new InstanceArguments();
 
     @Parameters(
             index = "2",
@@ -30,13 +28,10 @@ public final class OverrideCommand implements Subcommand {
             description = "up, down, starting or out-of-service; none removes what was set.")
     private String typedStatus = "";
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
     @Override
     public int run(Console console) {
         String status = status(typedStatus);
-        InstanceClient instance = named.connect(console);
+        InstanceClient instance = connect(console);
         if (status.equals(NONE)) {
             instance.clearOverride(ownStatus(instance.document()));
         } else {
@@ -70,7 +65,7 @@ public final class OverrideCommand implements Subcommand {
                 && InstanceStatus.exact(name)
                         .filter(known -> known != InstanceStatus.UNKNOWN)
                         .isEmpty()) {
-            throw new CommandFailedException("STATUS: '" + PrintedText.printable(typed)
+            throw new CommandFailedException("STATUS: '" + Words.printable(typed)
                     + "' is none; use up, down, starting, out-of-service, or none to remove what was set");
         }
         return name;

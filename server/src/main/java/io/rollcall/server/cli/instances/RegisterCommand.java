@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.model.HostAndPort;
@@ -103,7 +104,7 @@ public final class RegisterCommand implements Subcommand {
         port = typed.matches("[0-9]{1,5}") ? Integer.parseInt(typed) : 0;
         if (port < 1 || port > Port.GREATEST) {
             throw new CommandFailedException(
-                    "--port: '" + PrintedText.printable(typed) + "' is not a port; use 1 to " + Port.GREATEST);
+                    "--port: '" + Words.printable(typed) + "' is not a port; use 1 to " + Port.GREATEST);
         }
     }
 
@@ -137,11 +138,11 @@ public final class RegisterCommand implements Subcommand {
                 instance.withLastDirtyTimestamp(console.wall().millis()));
         node.ask("PUT", "instances/" + NodeClient.path(instance.app(), instance.id()) + "?ephemeral=false", body);
         console.out()
-                .println(PrintedText.printable(instance.app() + " " + instance.id() + " is a persistent entry at "
+                .println(Words.printable(instance.app() + " " + instance.id() + " is a persistent entry at "
                         + HostAndPort.join(instance.hostName(), instance.port().number()) + "."));
         console.out()
-                .println("To remove it: rollcall cancel " + PrintedText.argument(instance.app()) + " "
-                        + PrintedText.argument(instance.id()) + node.namespaceOption());
+                .println("To remove it: rollcall cancel " + Words.argument(instance.app()) + " "
+                        + Words.argument(instance.id()) + node.namespaceOption());
     }
 
     private Map<String, String> metadata() {
@@ -150,7 +151,7 @@ public final class RegisterCommand implements Subcommand {
             int equals = entry.indexOf('=');
             if (equals < 1) {
                 throw new CommandFailedException(
-                        "--metadata: '" + PrintedText.printable(entry) + "' is not of the form KEY=VALUE");
+                        "--metadata: '" + Words.printable(entry) + "' is not of the form KEY=VALUE");
             }
             metadata.put(entry.substring(0, equals), entry.substring(equals + 1));
         }
@@ -175,7 +176,7 @@ public final class RegisterCommand implements Subcommand {
             return InetAddress.getByName(host);
         } catch (UnknownHostException unknown) {
             throw new CommandFailedException(
-                    option + ": the host '" + PrintedText.printable(host) + "' is not known" + advice);
+                    option + ": the host '" + Words.printable(host) + "' is not known" + advice);
         }
     }
 
@@ -189,8 +190,8 @@ public final class RegisterCommand implements Subcommand {
             String name = Objects.requireNonNullElse(caller.name(), "");
             Role role = Role.valueOf(caller.role().toUpperCase(Locale.ROOT));
             if (!new Identity(name, role, caller.patterns()).mayChange(key.app())) {
-                throw CommandFailedException.refused("'" + PrintedText.printable(name)
-                        + "' may not register " + PrintedText.printable(key.app())
+                throw CommandFailedException.refused("'" + Words.printable(name)
+                        + "' may not register " + Words.printable(key.app())
                         + "; rollcall access add gives it a role that may");
             }
         } catch (CommandFailedException failed) {

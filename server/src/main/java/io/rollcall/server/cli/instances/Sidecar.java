@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.HostAndPort;
@@ -68,18 +69,13 @@ final class Sidecar {
             return new ProcessBuilder(command).inheritIO().start();
         } catch (IOException failed) {
             throw new CommandFailedException(
-                    "cannot start the program: " + PrintedText.printable(String.valueOf(failed.getMessage())));
+                    "cannot start the program: " + Words.printable(String.valueOf(failed.getMessage())));
         }
     }
 
     private static int awaitEnd(Process program) {
-        while (true) {
-            try {
-                return program.waitFor();
-            } catch (InterruptedException ignored) {
-                // Only the end of the program ends this command, because its exit code is the result.
-            }
-        }
+        // No interruption ends this wait, because the exit code of the program is the result.
+        return program.onExit().join().exitValue();
     }
 
     private synchronized void register() {
@@ -87,7 +83,7 @@ final class Sidecar {
             RegistryClient started = RegistryClient.start(settings);
             client = started;
             var unused = started.readyAsync().thenRun(() -> console.err()
-                    .println(PrintedText.printable(
+                    .println(Words.printable(
                             "rollcall: registered " + instance.app() + " " + instance.id() + " at "
                                     + HostAndPort.join(
                                             instance.hostName(), instance.port().number()))));

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cli.cluster.ClusterCommand;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rollcall status}: runs {@code cluster}, {@code ls} or {@code get}, by the number of arguments. */
 @Command(name = "status", description = "Shows the cluster, an application or an instance, as cluster, ls and get do.")
-public final class StatusCommand implements Subcommand {
+public final class StatusCommand extends NodeCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -24,12 +25,6 @@ public final class StatusCommand implements Subcommand {
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Id of one of its instances.")
     private @Nullable String id;
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     @Override
     public int run(Console console) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.cli.remote.NodeCommand;
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.server.cli.console.Console;
@@ -23,19 +24,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = "Prints all instances, and then each change as it happens. With --json, one document a line.")
-public final class WatchCommand implements Subcommand {
+public final class WatchCommand extends NodeCommand {
     @Parameters(
-            index = "0..*",
+            
             arity = "0..*",
             paramLabel = "APP",
             description = "Only these applications, in any letter case.")
     private List<String> named = new ArrayList<>();
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     @Override
     public int run(Console console) {

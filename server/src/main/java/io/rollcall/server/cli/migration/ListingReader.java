@@ -21,12 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a registry as Eureka clients do. Tries the usual paths below the given URL. */
-final class ListingReader {
-    private final RegistryHttp http;
-
-    ListingReader(RegistryHttp http) {
-        this.http = http;
-    }
+record ListingReader(RegistryHttp http) {
 
     Listing read(RegistryAddress address) {
         return read(address, address.bases());
@@ -49,7 +44,7 @@ final class ListingReader {
     private Listing read(RegistryAddress address, List<URI> bases) {
         @Nullable String first = null;
         for (URI base : bases) {
-            RegistryHttp.Answer answer = http.await(address, http.start(apps(address, base), RegistryHttp.MAX_BYTES));
+            RegistryHttp.Answer answer = http.send(address, apps(address, base), RegistryHttp.MAX_BYTES);
             if (answer.status() == 404) {
                 continue;
             }
@@ -71,11 +66,10 @@ final class ListingReader {
                 + "; give the URL that Eureka clients are given");
     }
 
-    private HttpRequest apps(RegistryAddress address, URI base) {
+    private HttpRequest.Builder apps(RegistryAddress address, URI base) {
         return http.request(address, base.resolve("apps"))
                 .header("Accept", "application/json")
-                .header("Accept-Encoding", "gzip")
-                .build();
+                .header("Accept-Encoding", "gzip");
     }
 
     private static Listing snapshot(URI base, RegistryHttp.Answer answer) throws IOException {

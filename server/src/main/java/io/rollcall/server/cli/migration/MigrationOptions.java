@@ -57,7 +57,7 @@ final class MigrationOptions {
         };
         if (NacosReader.isNacos(address.typed())) {
             String namespace = nodes.namespace().map(OptionValue::value).orElse(Namespace.PUBLIC.name());
-            return new NacosReader(http, address, namespace, groups, notes);
+            return new NacosReader(new NacosHttp(http, address), address, namespace, groups, notes);
         }
         ListingReader reader = new ListingReader(http);
         return () -> nodes.namespace()

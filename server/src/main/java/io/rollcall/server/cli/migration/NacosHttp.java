@@ -93,7 +93,7 @@ final class NacosHttp {
     }
 
     private RegistryHttp.Answer exchange(HttpRequest.Builder request) {
-        return http.await(address, http.start(request.build(), MAX_ANSWER_BYTES));
+        return http.send(address, request, MAX_ANSWER_BYTES);
     }
 
     private static String form(Map<String, String> parameters) {

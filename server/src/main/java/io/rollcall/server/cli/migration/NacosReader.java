@@ -28,15 +28,13 @@ import java.util.function.Supplier;
 /**
  * Reads one namespace of a Nacos server: first the names of its services, then the instances of each. Nacos leaves
  * disabled instances out of these lists.
+ *
+ * @param groups the groups to read; empty for all that the server lists
  */
-final class NacosReader implements Supplier<Listing> {
+record NacosReader(NacosHttp http, RegistryAddress address, String namespace, List<String> groups, Consumer<String> notes) implements Supplier<Listing> {
     private static final int PAGE_SIZE = 500;
 
-    private final NacosHttp http;
-    private final RegistryAddress address;
-    private final String namespace;
-    private final List<String> groups;
-    private final Consumer<String> notes;
+    
 
     /** A service as the server names it. The registry may not accept the name. */
     private record Service(String group, String name) {}
@@ -44,15 +42,7 @@ final class NacosReader implements Supplier<Listing> {
     /** @param count of the services on all pages */
     private record Page(int count, List<Service> services) {}
 
-    /** @param groups the groups to read; empty for all that the server lists */
-    NacosReader(
-            RegistryHttp http, RegistryAddress address, String namespace, List<String> groups, Consumer<String> notes) {
-        this.http = new NacosHttp(http, address);
-        this.address = address;
-        this.namespace = namespace;
-        this.groups = groups;
-        this.notes = notes;
-    }
+    
 
     static boolean isNacos(URI url) {
         return url.getPath().endsWith("/nacos/") && !url.getPath().endsWith("/ns/nacos/");

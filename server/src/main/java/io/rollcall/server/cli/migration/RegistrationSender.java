@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
@@ -59,7 +60,6 @@ final class RegistrationSender {
                 if (console.since(lastProgress).compareTo(BETWEEN_PROGRESS) >= 0) {
                     lastProgress = console.nanos().getAsLong();
                     console.err().println("registered " + accepted + " of " + instances.size());
-                    console.err().flush();
                 }
             }
             while (!inFlight.isEmpty()) {
@@ -74,9 +74,7 @@ final class RegistrationSender {
     }
 
     private HttpRequest request(RegisteredInstance instance) {
-        String app =
-                URLEncoder.encode(instance.key().app(), StandardCharsets.UTF_8).replace("+", "%20");
-        return http.request(address, base.resolve("apps/" + app))
+        return http.request(address, base.resolve("apps/" + NodeClient.path(instance.key().app())))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)))
                 .build();

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code rollcall diff}: lists the differences between two registries, once or until they stay equal. */
-final class RegistryDiff {
+record RegistryDiff(Console console, boolean json) {
     static final int EQUAL = 0;
     /** Exit code: the registries differ; with {@code --watch}, they still differed at the timeout. */
     static final int DIFFERENT = 1;
@@ -17,13 +17,7 @@ final class RegistryDiff {
 
     private static final Duration BETWEEN = Duration.ofSeconds(1);
 
-    private final Console console;
-    private final boolean json;
-
-    RegistryDiff(Console console, boolean json) {
-        this.console = console;
-        this.json = json;
-    }
+    
 
     int once(Supplier<Listing> first, Supplier<Listing> second) {
         DiffReport report = DiffReport.of(first.get(), second.get());
@@ -37,7 +31,6 @@ final class RegistryDiff {
         } else {
             report.print(console.out());
         }
-        console.out().flush();
     }
 
     /** Compares every second, until the registries were equal for {@code length} without interruption. */
@@ -77,7 +70,6 @@ final class RegistryDiff {
     private String printProgress(String before, String now, long sinceNanos) {
         if (!now.equals(before)) {
             console.err().println("after " + Duration.ofNanos(sinceNanos).toSeconds() + " s: " + now);
-            console.err().flush();
         }
         return now;
     }

@@ -72,7 +72,6 @@ final class RegistryImport {
         Listing target = reader.read(to);
         ImportPlan plan = plan(source, target);
         odd(source);
-        out.flush();
         Map<InstanceKey, String> refused = new LinkedHashMap<>(plan.refused());
         Map<InstanceKey, String> byTarget = new RegistrationSender(http, to, target.base(), console).all(plan.bring());
         refused.putAll(byTarget);

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -55,7 +56,7 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
 
     /** The name of the instance in messages. */
     public String name() {
-        return PrintedText.printable(key.app() + " " + key.id());
+        return Words.printable(key.app() + " " + key.id());
     }
 
     /** Asks for the instance's document and for its row in the list of its application. Fails if it is not known. */

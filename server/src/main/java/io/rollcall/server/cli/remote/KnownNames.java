@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
@@ -38,14 +39,14 @@ public record KnownNames(NodeClient node) {
                         node.as(ApplicationDocument.class, application).instances().stream()
                                 .map(ListedInstance::id)
                                 .toList(),
-                        "rollcall ls " + PrintedText.argument(key.app()) + node.namespaceOption()
+                        "rollcall ls " + Words.argument(key.app()) + node.namespaceOption()
                                 + " lists those that it has"))
                 .orElseGet(() -> unknownApplication(key.app()));
     }
 
     private static CommandFailedException unknown(String problem, String typed, List<String> names, String next) {
         Optional<String> meant = names.isEmpty() ? Optional.empty() : NearNames.nearest(typed, names);
-        return CommandFailedException.refused(PrintedText.printable(
+        return CommandFailedException.refused(Words.printable(
                 problem + meant.map(name -> "; did you mean " + name + "?").orElse("; " + next)));
     }
 }

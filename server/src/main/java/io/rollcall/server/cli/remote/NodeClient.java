@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.remote;
 
+import java.net.http.HttpRequest.BodyPublishers;
+import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.wire.Excerpt;
@@ -26,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Calls Rollcall's own API at the first node of {@code --at} that answers. */
-public final class NodeClient {
+public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses) {
     /** The node that commands address by default. */
     public static final String LOCAL_NODE = "http://127.0.0.1:8761";
 
@@ -39,15 +41,7 @@ public final class NodeClient {
     /** An application with 100,000 instances takes about 50 MB. */
     private static final int MAX_ANSWER_BYTES = 256 << 20;
 
-    private final NodeAccess access;
-    private final RegistryHttp http;
-    private final List<RegistryAddress> addresses;
-
-    private NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddress> addresses) {
-        this.access = access;
-        this.http = http;
-        this.addresses = addresses;
-    }
+    
 
     /** Creates a client that waits {@code within} for an answer of one node. */
     public static NodeClient of(NodeAccess access, OptionValue at, Duration within) {
@@ -156,18 +150,15 @@ public final class NodeClient {
 
     /** Same as {@link #ask} with a JSON document as the body. */
     public JsonNode ask(String method, String path, byte[] document) {
-        return orRefused(first(address -> {
-            HttpRequest.Builder request = request(address, API + path)
+        return orRefused(first(address -> answer(address, request(address, API + path)
                     .header("Content-Type", "application/json")
-                    .method(method, HttpRequest.BodyPublishers.ofByteArray(document));
-            return accepted(address, read(address, exchange(address, request)));
-        }));
+                    .method(method, BodyPublishers.ofByteArray(document)))));
     }
 
     /** Returns a file that the node creates. Throws like {@link #ask}. */
     public byte[] download(String path) {
         return first(address -> {
-            RegistryHttp.Answer answer = exchange(address, request(address, API + path));
+            RegistryHttp.Answer answer = http.send(address, request(address, API + path), MAX_ANSWER_BYTES);
             if (answer.status() != 200) {
                 orRefused(accepted(address, read(address, answer)));
             }
@@ -176,10 +167,7 @@ public final class NodeClient {
     }
 
     private Answer send(String method, String path) {
-        return first(address -> {
-            HttpRequest.Builder request = request(address, path).method(method, HttpRequest.BodyPublishers.noBody());
-            return accepted(address, read(address, exchange(address, request)));
-        });
+        return first(address -> answer(address, request(address, path).method(method, BodyPublishers.noBody())));
     }
 
     /** Returns the answer of the first node that gives one. */
@@ -202,8 +190,8 @@ public final class NodeClient {
         return http.request(address, URI.create(address.root() + path));
     }
 
-    private RegistryHttp.Answer exchange(RegistryAddress address, HttpRequest.Builder request) {
-        return http.await(address, http.start(request.build(), MAX_ANSWER_BYTES));
+    private Answer answer(RegistryAddress address, HttpRequest.Builder request) {
+        return accepted(address, read(address, http.send(address, request, MAX_ANSWER_BYTES)));
     }
 
     private static Answer accepted(RegistryAddress address, Answer answer) {
@@ -248,7 +236,7 @@ public final class NodeClient {
 
     private record Answer(int status, JsonNode json) {
         String detail() {
-            return Excerpt.of(PrintedText.printable(json.path("detail").asText()), MAX_DETAIL_LENGTH);
+            return Excerpt.of(Words.printable(json.path("detail").asText()), MAX_DETAIL_LENGTH);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.remote;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
@@ -50,7 +51,7 @@ public record RegistryAddress(URI typed, Optional<String> authorization) {
                     ServerAddress.of(typed, "").inNamespace(namespace.value()).base(), authorization);
         } catch (IllegalArgumentException wrong) {
             throw new CommandFailedException(
-                    namespace.source() + ": " + PrintedText.printable(String.valueOf(wrong.getMessage())));
+                    namespace.source() + ": " + Words.printable(String.valueOf(wrong.getMessage())));
         }
     }
 

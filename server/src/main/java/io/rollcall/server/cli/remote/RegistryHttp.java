@@ -97,6 +97,11 @@ public final class RegistryHttp {
         return request;
     }
 
+    /** Sends a request, and waits as {@link #await} does. */
+    public Answer send(RegistryAddress address, HttpRequest.Builder request, int mostBytes) {
+        return await(address, start(request.build(), mostBytes));
+    }
+
     public CompletableFuture<HttpResponse<byte[]>> start(HttpRequest request, int mostBytes) {
         return client.sendAsync(request, head -> new LimitedBody(head, mostBytes));
     }

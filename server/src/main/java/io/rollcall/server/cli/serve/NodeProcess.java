@@ -99,7 +99,6 @@ public final class NodeProcess {
         out.println("Rollcall page:   " + page);
         out.println("Eureka clients:  " + page + "eureka/");
         out.println(protection(config));
-        out.flush();
     }
 
     /** Says who can use the node, and what others could do that should not. */

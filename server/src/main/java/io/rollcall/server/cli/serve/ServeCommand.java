@@ -24,7 +24,6 @@ public final class ServeCommand extends SettingsCommand {
         NodeProcess.closeAtExit(node::close);
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);
-        console.out().flush();
         return NodeProcess.awaitExit();
     }
 

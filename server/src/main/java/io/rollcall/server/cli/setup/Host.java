@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.setup;
 
+import io.rollcall.client.model.HostAndPort;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -64,9 +65,9 @@ record Host(String text, boolean isIp, boolean isLoopback) {
         throw wrong(typed, "is no IP address");
     }
 
-    /** The host as it stands in a URL. */
-    String inUrl() {
-        return text.contains(":") ? "[" + text + "]" : text;
+    /** The host with a port, as both stand in a URL. */
+    String at(int port) {
+        return HostAndPort.join(text, port);
     }
 
     private static IllegalArgumentException wrong(String typed, String why) {

@@ -32,7 +32,7 @@ public record Instructions(Path folder, Launcher launcher) {
                 + plan.each(node -> node.url().replace("https://", login) + "/eureka/"));
         lines.add("eureka.client.tls.enabled=true");
         lines.add("eureka.client.tls.trust-store=file:" + Setup.TRUST_STORE);
-        lines.add("eureka.client.tls.trust-store-password=" + Setup.TRUST_STORE_PASSWORD);
+        lines.add("eureka.client.tls.trust-store-password=" + Keytool.PASSWORD);
         lines.add("");
         lines.add("No file contains these two secrets. If one is lost, the command access add makes another.");
         lines.add("");

@@ -59,8 +59,7 @@ public final class NewFolder implements AutoCloseable {
     }
 
     void write(String file, byte[] bytes) throws IOException {
-        write(file, "");
-        Files.write(work.resolve(file), bytes);
+        PrivateFile.create(in(file), bytes);
     }
 
     /** Writes a file that clients need, whoever runs them. */

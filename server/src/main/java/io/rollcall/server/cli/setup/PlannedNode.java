@@ -79,7 +79,7 @@ record PlannedNode(String name, List<Host> hosts, int port) {
 
     /** The URL for other nodes and for clients. */
     String url() {
-        return "https://" + hosts.get(0).inUrl() + ":" + port;
+        return "https://" + hosts.get(0).at(port);
     }
 
     /** The address on which the node listens. */
@@ -89,7 +89,7 @@ record PlannedNode(String name, List<Host> hosts, int port) {
     }
 
     String raftMember() {
-        return name + "@" + hosts.get(0).inUrl() + ":" + raftPort();
+        return name + "@" + hosts.get(0).at(raftPort());
     }
 
     int raftPort() {
@@ -99,6 +99,6 @@ record PlannedNode(String name, List<Host> hosts, int port) {
     /** The node in the form that {@link #parse} reads. */
     String argument() {
         return name + "="
-                + hosts.stream().map(host -> host.inUrl() + ":" + port).collect(Collectors.joining(","));
+                + hosts.stream().map(host -> host.at(port)).collect(Collectors.joining(","));
     }
 }

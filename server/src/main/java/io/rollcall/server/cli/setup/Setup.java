@@ -8,21 +8,16 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /** Writes the folders of secured nodes. */
-public final class Setup {
+public record Setup(SecureRandom random) {
     /** Folder with the files for clients. They are not secret. */
     public static final String CLIENTS = "clients";
 
     public static final String TRUST_STORE = "trusted.p12";
-    public static final String TRUST_STORE_PASSWORD = Keytool.PASSWORD;
 
     private static final int CLUSTER_SECRET_BYTES = 32;
     private static final int NUMBER_BYTES = 4;
 
-    private final SecureRandom random;
-
-    public Setup(SecureRandom random) {
-        this.random = random;
-    }
+    
 
     /** The secrets of the first two names in the access file. They are stored nowhere. */
     public record Secrets(String clients, String admin) {

@@ -42,7 +42,7 @@ public record SetupPlan(List<PlannedNode> nodes) {
                 throw new IllegalArgumentException("two nodes have the name " + node.name());
             }
             for (int port : nodes.size() == 1 ? List.of(node.port()) : List.of(node.port(), node.raftPort())) {
-                String address = node.hosts().get(0).inUrl() + ":" + port;
+                String address = node.hosts().get(0).at(port);
                 String other = owners.put(address, node.name());
                 if (other != null) {
                     throw new IllegalArgumentException(other + " and " + node.name() + " both use " + address

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.why;
 
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -37,7 +38,7 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
             String path = "applications/" + NodeClient.path(app);
             Optional<List<ListedInstance>> listed = node.find("GET", path)
                     .map(found -> node.as(ApplicationDocument.class, found).instances());
-            HistoryDocument history = NodeQuestions.history(node, path);
+            HistoryDocument history = WhyCommand.history(node, path);
             List<String> story = new ArrayList<>();
             story.add(listed.map(Findings::count)
                     .orElseGet(() -> history == null || history.events().isEmpty()
@@ -48,7 +49,7 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
                                             .replaceFirst("[^?]$", "$0.")
                             : "No instance is listed."));
             story.addAll(InstanceStory.ofMemory(history, now));
-            String name = PrintedText.printable(
+            String name = Words.printable(
                     node.get("cluster", ClusterDocument.class).node());
             return new Findings(name, listed.map(List::size).orElse(0), history, story);
         }
@@ -76,14 +77,14 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
     @Override
     public void print(PrintWriter out) {
         for (Findings node : nodes) {
-            out.println(PrintedText.printable(app) + " at node " + node.node() + " now:");
+            out.println(Words.printable(app) + " at node " + node.node() + " now:");
             node.story().forEach(line -> out.println("- " + line));
         }
         List<PastEvent> past = past();
         if (!past.isEmpty()) {
             out.println("Recent changes:");
             past.forEach(event -> out.println("- " + event.lineWithId()));
-            out.println("All about one instance: rollcall why " + PrintedText.argument(app) + " ID" + scope);
+            out.println("All about one instance: rollcall why " + Words.argument(app) + " ID" + scope);
         }
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.why;
 
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Says why callers see an instance, or do not, and what happened to it. Without ID, lists the instances"
                         + " that came and went lately. Asks every node of --at, because each knows a part.")
-public final class WhyCommand implements Subcommand {
+public final class WhyCommand extends NodeCommand {
     /** The answer for an instance or an application. */
     interface Report {
         /** Whether any node lists it. */
@@ -45,12 +47,6 @@ public final class WhyCommand implements Subcommand {
             description = "Id of the instance, as rollcall ls APP shows it.")
     private @Nullable String id;
 
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
     @Override
     public int run(Console console) {
         Instant now = console.wall().instant();
@@ -67,7 +63,7 @@ public final class WhyCommand implements Subcommand {
 
     private static Report ofInstance(InstanceKey key, NodeClient all, Instant now) {
         List<String> failures = new ArrayList<>();
-        var nodes = askEach(all, node -> NodeQuestions.findings(new InstanceClient(node, key), now), failures);
+        var nodes = askEach(all, node -> WhyReport.ask(new InstanceClient(node, key), now), failures);
         return WhyReport.of(all.namespace().key(key.app(), key.id()), nodes, failures, now);
     }
 
@@ -94,5 +90,17 @@ public final class WhyCommand implements Subcommand {
             throw new CommandFailedException(String.join("; ", failures));
         }
         return answers;
+    }
+
+    /** Asks for the history below a path. Returns null for nodes of earlier releases. */
+    static @Nullable HistoryDocument history(NodeClient node, String path) {
+        try {
+            return node.get(path + "/history", HistoryDocument.class);
+        } catch (CommandFailedException failed) {
+            if (failed.exitCode() == CommandFailedException.REFUSED) {
+                throw failed;
+            }
+            return null;
+        }
     }
 }

@@ -1,5 +1,18 @@
 package io.rollcall.server.cli.why;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.ArrayList;
+import io.rollcall.server.protocol.v1.why.InstanceStory;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.KnownNames;
+import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.PrintedText;
@@ -20,6 +33,29 @@ record WhyReport(
         InstanceKey key, Diagnosis diagnosis, List<NodeFindings> nodes, List<PastEvent> past, List<String> failures)
         implements WhyCommand.Report {
 
+    /** Asks one node what it knows of an instance. */
+    static NodeFindings ask(InstanceClient instance, Instant now) {
+        NodeClient node = instance.node();
+        ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
+        Optional<InstanceFacts> facts = instance.isKnown() ? Optional.of(instance.facts()) : Optional.empty();
+        HistoryDocument history = WhyCommand.history(node, instance.path());
+        List<String> story = new ArrayList<>(
+                facts.isPresent()
+                        ? InstanceStory.ofKnown(
+                                instance.key(), facts.get(), node.get("protection", ProtectionDocument.class), now)
+                        : InstanceStory.ofMissing(cluster));
+        story.addAll(InstanceStory.ofMemory(history, now));
+        String unknown = facts.isPresent()
+                ? ""
+                : new KnownNames(node).unknownInstance(instance.key()).getMessage();
+        return new NodeFindings(
+                Words.printable(cluster.node()),
+                facts,
+                unknown,
+                history,
+                story.stream().map(Words::printable).toList());
+    }
+
     /** Explains an instance, given by its stored key, from what at least one node knows. */
     static WhyReport of(InstanceKey key, List<NodeFindings> nodes, List<String> failures, Instant now) {
         List<PastEvent> past = PastEvent.merged(nodes.stream().map(NodeFindings::history));
@@ -33,7 +69,7 @@ record WhyReport(
 
     @Override
     public void print(PrintWriter out) {
-        out.println(PrintedText.printable(key.app() + " " + key.id()) + " " + diagnosis.cause() + ".");
+        out.println(Words.printable(key.app() + " " + key.id()) + " " + diagnosis.cause() + ".");
         if (!diagnosis.next().isEmpty()) {
             out.println(diagnosis.next());
         }

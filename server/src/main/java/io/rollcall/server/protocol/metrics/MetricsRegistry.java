@@ -29,9 +29,7 @@ final class MetricsRegistry {
         this.groups = groups;
     }
 
-    List<MetricGroup> groups() {
-        return groups;
-    }
+    
 
     /** Returns the registry, which the first scrape creates, because its classes would delay the start of a node. */
     synchronized PrometheusMeterRegistry registry() {

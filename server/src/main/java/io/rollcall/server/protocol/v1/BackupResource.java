@@ -20,7 +20,6 @@ import io.rollcall.server.protocol.RequestBodies;
 import io.rollcall.server.protocol.v1.backup.BackupEntry;
 import io.rollcall.server.protocol.v1.backup.BackupWriter;
 import io.rollcall.server.protocol.v1.backup.EntryRestorer;
-import io.rollcall.server.protocol.v1.backup.RestoreReport;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.server.registry.Caller;
@@ -50,10 +49,7 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
     public Response save(@QueryParam("consistent") @Nullable String consistent, @Context Request request) {
         requireNoPrefix(request);
 
-        PersistentStore store = entries.store();
-        if (store == null) {
-            throw new ProblemException(409, "No group", entries.missingBecause());
-        }
+        PersistentStore store = RaftResource.store(entries);
         if (Parameters.flag("consistent", consistent).orElse(false)) {
             if (registry.catchUp().join() instanceof Outcome.Refused refused) {
                 return Refusals.ofRead(refused).response();
@@ -93,10 +89,10 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
                 .restore(saved)
                 .thenApply(report -> {
                     if (audited != null) {
-                        audited.concerns(report.restored() + " of " + saved.size() + " restored");
+                        audited.concerns(report.result().restored() + " of " + saved.size() + " restored");
                         saved.forEach(entry -> audited.concerns(entry.key().toString()));
                     }
-                    return response(report);
+                    return report.failure().map(failure -> Refusals.problem(failure).response()).orElseGet(() -> Documents.response(report.result()));
                 });
     }
 
@@ -106,14 +102,5 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
         }
     }
 
-    private static Response response(RestoreReport report) {
-        if (report.failure().isPresent()) {
-            return Refusals.problem(report.failure().get()).response();
-        }
-        List<RestoreDocument.Left> left = report.left().stream()
-                .map(entry ->
-                        new RestoreDocument.Left(entry.key().app(), entry.key().id(), entry.why()))
-                .toList();
-        return Documents.response(new RestoreDocument(report.restored(), left));
-    }
+    
 }

@@ -57,10 +57,7 @@ public record ClusterResource(
     public ClusterDocument document(@Nullable Identity sender) {
         ClusterReport report = current.get();
         ClusterView view = report.view();
-        List<ClusterDocument.MissingLink> missing = report.missing().stream()
-                .map(link ->
-                        new ClusterDocument.MissingLink(link.what(), link.node(), link.link(), link.why(), link.look()))
-                .toList();
+        List<ClusterReport.Missing> missing = report.missing();
         return new ClusterDocument(
                 view.self().name(),
                 view.self().incarnation(),
@@ -133,12 +130,6 @@ public record ClusterResource(
     }
 
     private static ClusterDocument.Peer peer(ClusterView.Peer peer, ClusterReport report) {
-        Map<String, ClusterDocument.Traffic> traffic = new TreeMap<>();
-        peer.traffic()
-                .forEach((kind, sum) -> traffic.put(
-                        kind,
-                        new ClusterDocument.Traffic(
-                                sum.messages(), sum.bytesSent(), sum.bytesReceived(), sum.failures())));
         return new ClusterDocument.Peer(
                 peer.address().address(),
                 peer.node().map(NodeId::name).orElse(null),
@@ -147,8 +138,7 @@ public record ClusterResource(
                 report.entries(peer.address()),
                 peer.queued(),
                 new ClusterDocument.Digest(
-                        millis(peer.lastDigest()), peer.lastDigest().isEmpty() ? null : peer.digestResult()),
-                traffic);
+                        millis(peer.lastDigest()), peer.lastDigest().isEmpty() ? null : peer.digestResult()), new TreeMap<>(peer.traffic()));
     }
 
     private static ClusterDocument.Eureka eureka(EurekaReport report) {

@@ -25,10 +25,9 @@ public final class NativeApiFeature implements Feature {
         return Part.of(List.of(
                 new NativeInstanceResource(registry, reader, wall, node.deliveries()),
                 history,
-                new ApplicationHistoryResource(history),
                 new RenewalsResource(registry),
                 new WatchResource(node.core().watches(), node.http().workers().executor(WorkerPool.LONG_POLLS)),
-                new OverviewResource(registry, reader),
+                new OverviewResource(registry, reader, history),
                 new ProtectionResource(registry),
                 new RaftResource(node.core().entries()),
                 new BackupResource(registry, node.core().entries(), wall),

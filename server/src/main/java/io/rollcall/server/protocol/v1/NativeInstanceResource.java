@@ -1,5 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.DrainDocument;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
@@ -180,7 +182,7 @@ public final class NativeInstanceResource {
         return apply(change, request).thenCompose(outcome -> {
             long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
             return outcome.isSuccess()
-                    ? drains.begin(namespace, seq, atMost).thenApply(DrainReport::response)
+                    ? drains.begin(namespace, seq, atMost).thenApply(DrainDocument::of).thenApply(Documents::response)
                     : CompletableFuture.completedFuture(response(outcome));
         });
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
+import org.glassfish.grizzly.http.server.Request;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -21,7 +22,7 @@ import java.util.List;
 
 /** The applications of the registry and the instances of one application, for operators and tools. */
 @Path(NativeApiFeature.BASE + "/applications")
-public record OverviewResource(Registry registry, RegistryReader reader) {
+public record OverviewResource(Registry registry, RegistryReader reader, HistoryResource history) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response applications(@Context Namespace namespace) {
@@ -38,5 +39,13 @@ public record OverviewResource(Registry registry, RegistryReader reader) {
             throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
         }
         return Documents.response(new ApplicationDocument(name, new InstanceReport(registry).of(instances)));
+    }
+
+    /** The instances of an application that came and went lately, in the form of {@link HistoryResource}. */
+    @GET
+    @Path("{app}/history")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
+    public Response events(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
+        return history.response(registry.history().comingsAndGoings(namespace.stored(app)), request);
     }
 }

@@ -47,7 +47,6 @@ public record RaftResource(PersistentEntries entries) {
 
     private static RaftDocument document(StoreStatus status) {
         StoreStatus.Disk disk = status.disk();
-        StoreStatus.Counts counts = status.counts();
         return new RaftDocument(
                 status.state().name(),
                 textOrNull(status.why()),
@@ -67,14 +66,7 @@ public record RaftResource(PersistentEntries entries) {
                 status.appliedIndex(),
                 status.snapshotIndex(),
                 new RaftDocument.Disk(disk.usableBytes(), disk.leastBytes(), disk.isNearlyFull()),
-                new RaftDocument.Counts(
-                        counts.proposed(),
-                        counts.batches(),
-                        counts.barriers(),
-                        counts.unanswered(),
-                        counts.overflowed(),
-                        counts.snapshots(),
-                        counts.leaderChanges()));
+                status.counts());
     }
 
     private static RaftDocument.Member document(StoreStatus.MemberAt member, MemberView view) {
@@ -92,14 +84,14 @@ public record RaftResource(PersistentEntries entries) {
     @Path("members")
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> add(@QueryParam("member") @Nullable String member) {
-        return changed(store().add(member(member)));
+        return changed(store(entries).add(member(member)));
     }
 
     @DELETE
     @Path("members/{name}")
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> remove(@PathParam("name") String name) {
-        return changed(store().remove(name));
+        return changed(store(entries).remove(name));
     }
 
     @POST
@@ -109,7 +101,7 @@ public record RaftResource(PersistentEntries entries) {
         if (name == null) {
             throw ProblemException.badRequest("say who is to lead: name=...");
         }
-        return changed(store().transfer(name));
+        return changed(store(entries).transfer(name));
     }
 
     @POST
@@ -117,13 +109,14 @@ public record RaftResource(PersistentEntries entries) {
     @RoutePolicy(role = Role.ADMIN, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> snapshot() {
         CompletionStage<Response> taken =
-                store().snapshot().thenApply(seq -> Documents.response(new SnapshotTaken(seq)));
+                store(entries).snapshot().thenApply(seq -> Documents.response(new SnapshotTaken(seq)));
         return taken.exceptionally(failed -> Refusals.problem(
                         new Outcome.Refused(Outcome.Reason.NO_STORE, String.valueOf(failed.getMessage())))
                 .response());
     }
 
-    private PersistentStore store() {
+    /** Refuses the request at a node without a group. */
+    static PersistentStore store(PersistentEntries entries) {
         PersistentStore store = entries.store();
         if (store == null) {
             throw new ProblemException(409, "No group", entries.missingBecause());

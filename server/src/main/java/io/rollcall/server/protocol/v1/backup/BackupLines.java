@@ -39,7 +39,7 @@ final class BackupLines implements AutoCloseable {
                 plain = new BufferedInputStream(new GZIPInputStream(plain, 1 << 16), 1 << 16);
                 start(plain);
             } catch (EOFException | ZipException broken) {
-                throw new BackupException("its first bytes are damaged: " + broken.getMessage());
+                throw new IOException("its first bytes are damaged: " + broken.getMessage());
             }
         }
         Charset charset =
@@ -69,9 +69,9 @@ final class BackupLines implements AutoCloseable {
             }
             return null;
         } catch (EOFException cut) {
-            throw new BackupException("it is cut off after line " + number);
+            throw new IOException("it is cut off after line " + number);
         } catch (ZipException | CharacterCodingException broken) {
-            throw new BackupException("it is damaged after line " + number + ": " + broken.getMessage());
+            throw new IOException("it is damaged after line " + number + ": " + broken.getMessage());
         }
     }
 
@@ -87,7 +87,7 @@ final class BackupLines implements AutoCloseable {
                 line.append((char) next);
             }
             if (line.length() > MAX_LENGTH) {
-                throw new BackupException("line " + (number + 1) + " is too long: this is no snapshot");
+                throw new IOException("line " + (number + 1) + " is too long: this is no snapshot");
             }
         }
         number++;

@@ -46,7 +46,7 @@ public final class BackupReader {
      * Passes all entries to {@code receiver}, and closes the stream.
      *
      * @param in compressed or plain text
-     * @throws BackupException if the backup is damaged, incomplete or of another format. The receiver may have got
+     * @throws IOException if the backup is damaged, incomplete or of another format. The receiver may have got
      *     entries by then
      */
     public static Head read(InputStream in, Consumer<BackupEntry> receiver) throws IOException {
@@ -63,14 +63,14 @@ public final class BackupReader {
         String sum = hex(digest);
         String last = next(0);
         if (!tree(last).path(SUM_FIELD).asText().equals(sum)) {
-            throw new BackupException(
+            throw new IOException(
                     last.contains(SUM_FIELD)
                             ? "the checksum in line " + lines.number()
                                     + " does not fit: the text was changed or damaged"
                             : "line " + lines.number() + " is not the checksum that follows the last entry");
         }
         if (lines.next() != null) {
-            throw new BackupException("something follows the checksum, in line " + lines.number());
+            throw new IOException("something follows the checksum, in line " + lines.number());
         }
         return head;
     }
@@ -79,7 +79,7 @@ public final class BackupReader {
     private String next(long missing) throws IOException {
         @Nullable String line = lines.next();
         if (line == null) {
-            throw new BackupException(
+            throw new IOException(
                     missing < 0
                             ? "it is empty"
                             : "it is cut off after line " + lines.number()
@@ -94,14 +94,14 @@ public final class BackupReader {
         return line;
     }
 
-    private Head head(String line) throws BackupException {
+    private Head head(String line) throws IOException {
         JsonNode fields = tree(line);
         int format = fields.path(FORMAT_FIELD).asInt();
         if (format == 0) {
-            throw new BackupException("it is not a file that 'rollcall snapshot save' wrote");
+            throw new IOException("it is not a file that 'rollcall snapshot save' wrote");
         }
         if (format != FORMAT) {
-            throw new BackupException("it has format " + format + ", and this version of Rollcall reads format "
+            throw new IOException("it has format " + format + ", and this version of Rollcall reads format "
                     + FORMAT + ": use the version that wrote it, or a later one");
         }
         try {
@@ -110,7 +110,7 @@ public final class BackupReader {
                     fields.path("seq").asLong(),
                     Instant.parse(fields.path("saved").asText()));
         } catch (RuntimeException broken) {
-            throw new BackupException("line 1 is damaged: " + broken.getMessage());
+            throw new IOException("line 1 is damaged: " + broken.getMessage());
         }
     }
 
@@ -123,11 +123,11 @@ public final class BackupReader {
         }
     }
 
-    private BackupEntry entry(String line) throws BackupException {
+    private BackupEntry entry(String line) throws IOException {
         try {
             return Json.readObject(line.getBytes(StandardCharsets.UTF_8), BackupEntry::read);
         } catch (MalformedDocumentException | InvalidInstanceException broken) {
-            throw new BackupException("line " + lines.number() + " is damaged: " + broken.getMessage());
+            throw new IOException("line " + lines.number() + " is damaged: " + broken.getMessage());
         }
     }
 

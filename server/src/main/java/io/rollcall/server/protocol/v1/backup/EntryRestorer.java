@@ -1,12 +1,13 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import io.rollcall.server.protocol.v1.document.RestoreDocument.Left;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.server.protocol.v1.backup.RestoreReport.Left;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
@@ -28,22 +29,25 @@ import java.util.function.Function;
  * caller looked at it stays as it is.
  */
 public record EntryRestorer(Registry registry, Caller caller) {
+    /** @param failure why the store does not accept more now; empty if it has answered for all entries */
+    public record Report(RestoreDocument result, Optional<Outcome.Refused> failure) {}
+
     /** Restores entries. The version of each is that of the entry which it replaces, or 0 if there must be none. */
-    public CompletableFuture<RestoreReport> restore(List<BackupEntry> entries) {
+    public CompletableFuture<Report> restore(List<BackupEntry> entries) {
         List<Left> left = new ArrayList<>();
         Map<InstanceKey, CompletableFuture<Outcome>> results = new LinkedHashMap<>();
         for (BackupEntry entry : entries) {
             try {
                 results.put(entry.key(), restore(entry));
             } catch (InvalidInstanceException invalid) {
-                left.add(new Left(entry.key(), String.valueOf(invalid.getMessage())));
+                left.add(left(entry.key(), String.valueOf(invalid.getMessage())));
             }
         }
         return CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> report(results, left));
     }
 
-    private static RestoreReport report(Map<InstanceKey, CompletableFuture<Outcome>> results, List<Left> refused) {
+    private static Report report(Map<InstanceKey, CompletableFuture<Outcome>> results, List<Left> refused) {
         List<Left> left = new ArrayList<>(refused);
         Optional<Outcome.Refused> failure = Optional.empty();
         int restored = 0;
@@ -52,14 +56,18 @@ public record EntryRestorer(Registry registry, Caller caller) {
             if (result instanceof Outcome.Committed) {
                 restored++;
             } else if (result instanceof Outcome.Refused no && no.reason() == Outcome.Reason.WRONG_MODE) {
-                left.add(new Left(one.getKey(), "an ephemeral instance has this id: cancel it first"));
+                left.add(left(one.getKey(), "an ephemeral instance has this id: cancel it first"));
             } else if (result instanceof Outcome.Refused no && no.reason() != Outcome.Reason.PRECONDITION_FAILED) {
                 failure = Optional.of(no);
             } else {
-                left.add(new Left(one.getKey(), "it changed during the restore"));
+                left.add(left(one.getKey(), "it changed during the restore"));
             }
         }
-        return new RestoreReport(restored, List.copyOf(left), failure);
+        return new Report(new RestoreDocument(restored, List.copyOf(left)), failure);
+    }
+
+    private static Left left(InstanceKey key, String why) {
+        return new Left(key.app(), key.id(), why);
     }
 
     private CompletableFuture<Outcome> restore(BackupEntry entry) {

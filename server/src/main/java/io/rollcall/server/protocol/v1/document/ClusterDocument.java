@@ -1,5 +1,7 @@
 package io.rollcall.server.protocol.v1.document;
 
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.server.protocol.ClusterReport;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +32,9 @@ public record ClusterDocument(
         List<String> warnings,
         Map<String, Long> counters) {
 
-    public record Mesh(boolean whole, String summary, List<MissingLink> missing) {}
+    public record Mesh(boolean whole, String summary, List<ClusterReport.Missing> missing) {}
 
-    /** Why a peer, or a configuration entry without peers, is missing, and which setting to check. */
-    public record MissingLink(String what, @Nullable String node, @Nullable String link, String why, String look) {}
+    
 
     public record Node(
             String name,
@@ -54,11 +55,11 @@ public record ClusterDocument(
             List<String> entries,
             int queued,
             Digest digest,
-            Map<String, Traffic> traffic) {}
+            Map<String, ClusterView.Traffic> traffic) {}
 
     public record Digest(@Nullable Long millisAgo, @Nullable String result) {}
 
-    public record Traffic(long messages, long bytesSent, long bytesReceived, long failures) {}
+    
 
     /** The setting {@code peers} or {@code eureka-peers}. */
     public record Configuration(String setBy, List<Source> entries) {}

@@ -1,5 +1,9 @@
 package io.rollcall.server.protocol.v1.document;
 
+import java.util.Optional;
+import jakarta.ws.rs.core.Response;
+import io.rollcall.server.registry.watch.DeliveryTracker;
+import io.rollcall.replication.wire.PeerAnswer.Watching;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
@@ -13,4 +17,28 @@ public record DrainDocument(
         List<Node> nodes) {
 
     public record Node(String name, String state, int watchers, int behind, int pollers) {}
+
+    /** Sums up what the nodes say. */
+    public static DrainDocument of(DeliveryTracker.Report report) {
+        List<Watching> answers =
+                report.nodes().values().stream().flatMap(Optional::stream).toList();
+        return new DrainDocument(
+                report.complete(),
+                answers.stream().mapToInt(Watching::watchers).sum(),
+                answers.stream().mapToInt(Watching::behind).sum(),
+                answers.stream().mapToInt(Watching::pollers).sum(),
+                answers.stream()
+                        .mapToLong(one -> one.slowestPoll().toMillis())
+                        .max()
+                        .orElse(0),
+                report.nodes().entrySet().stream()
+                        .map(node -> node(node.getKey(), node.getValue()))
+                        .toList());
+    }
+
+    private static Node node(String name, Optional<Watching> answer) {
+        return answer.map(said -> new Node(
+                        name, said.state().name(), said.watchers(), said.behind(), said.pollers()))
+                .orElseGet(() -> new Node(name, "UNANSWERED", 0, 0, 0));
+    }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.document;
 
+import io.rollcall.raft.model.StoreStatus;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public record RaftDocument(
         long appliedIndex,
         long snapshotIndex,
         @Nullable Disk disk,
-        @Nullable Counts counts) {
+        StoreStatus.@Nullable Counts counts) {
 
     public record NoGroup(String state, String why) {}
 
@@ -42,12 +43,5 @@ public record RaftDocument(
 
     public record Disk(long usableBytes, long leastBytes, boolean nearlyFull) {}
 
-    public record Counts(
-            long proposed,
-            long batches,
-            long barriers,
-            long unanswered,
-            long overflowed,
-            long snapshots,
-            long leaderChanges) {}
+    
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.why;
 
+import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
@@ -74,7 +75,7 @@ public final class InstanceStory {
                         + " of its instances are hidden. This may be one of them.");
             }
         }
-        for (ClusterDocument.MissingLink missing : cluster.mesh().missing()) {
+        for (ClusterReport.Missing missing : cluster.mesh().missing()) {
             story.add("The link to " + missing.what()
                     + " is missing, so an instance that registered there may be unknown here. Look at "
                     + missing.look() + ".");

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
@@ -23,7 +24,7 @@ class EntryRestorerTest {
         return new BackupEntry(new RegisteredInstance(INSTANCE, registration), 0);
     }
 
-    private static RestoreReport restore(LocalNode node, BackupEntry entry) {
+    private static EntryRestorer.Report restore(LocalNode node, BackupEntry entry) {
         return new EntryRestorer(node.registry, Caller.NODE)
                 .restore(List.of(entry))
                 .join();
@@ -38,12 +39,12 @@ class EntryRestorerTest {
             assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
             node.store.simulate(Fault.NONE);
-            assertThat(restore(node, entry)).isEqualTo(new RestoreReport(1, List.of(), Optional.empty()));
+            assertThat(restore(node, entry)).isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
 
             PersistentEntry stored = node.store.copy().entries().get(0);
             assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
             assertThat(stored.override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            assertThat(restore(node, entry).restored()).isEqualTo(1);
+            assertThat(restore(node, entry).result().restored()).isEqualTo(1);
             assertThat(node.store.copy().seq()).isEqualTo(stored.version());
         }
     }
@@ -53,13 +54,11 @@ class EntryRestorerTest {
         try (LocalNode node = new LocalNode()) {
             node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
 
-            RestoreReport report = restore(node, entry(InstanceStatus.UNKNOWN));
+            EntryRestorer.Report report = restore(node, entry(InstanceStatus.UNKNOWN));
 
-            assertThat(report.restored()).isZero();
-            assertThat(report.left())
-                    .singleElement()
-                    .extracting(RestoreReport.Left::key)
-                    .isEqualTo(INSTANCE.key());
+            assertThat(report.result().restored()).isZero();
+            assertThat(report.result().left())
+                    .containsExactly(new RestoreDocument.Left("DB", "db-1", "it changed during the restore"));
             assertThat(node.held(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
         }
     }

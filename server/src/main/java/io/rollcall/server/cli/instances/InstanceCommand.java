@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.InstanceClient;
@@ -7,16 +8,13 @@ import io.rollcall.server.cli.remote.NodeOptions;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The arguments {@code APP ID}, and the node to ask. */
-final class InstanceArguments {
+/** A command with the arguments {@code APP ID}. */
+abstract class InstanceCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "APP", description = "Name of the application, in any letter case.")
     private String app = "";
 
     @Parameters(index = "1", paramLabel = "ID", description = "Id of the instance, as rollcall ls APP shows it.")
     private String id = "";
-
-    @Mixin
-    private final NodeOptions at = new NodeOptions();
 
     InstanceClient connect(Console console) {
         InstanceKey key = InstanceClient.key(app, id);
