@@ -1,5 +1,6 @@
 package io.rollcall.server;
 
+import io.rollcall.testkit.Instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.Features;
@@ -28,15 +29,7 @@ class CommandLineTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private static void assertOneLine(CommandRun ended, String... words) {
-        assertThat(ended.code()).isEqualTo(2);
-        assertThat(ended.out()).isEmpty();
-        assertThat(ended.err()).startsWith("rollcall: ").hasLineCount(1).contains(words);
-        assertThat(ended.err())
-                .doesNotContain("\tat ")
-                .doesNotContain("Exception")
-                .doesNotContain("Usage:");
-    }
+    
 
     @ParameterizedTest
     @CsvSource(
@@ -66,23 +59,21 @@ class CommandLineTest {
                 "--config missing.yaml|missing.yaml|does not exist"
             })
     void a_wrong_flag_ends_with_2_and_one_line(String arguments, String what, String allowed) {
-        assertOneLine(CommandRun.of(arguments.split(" ", -1)), what, allowed);
+        CommandRun.of(arguments.split(" ", -1)).expectFailure(2, what, allowed);
     }
 
     @Test
     void a_wrong_environment_ends_with_2_and_one_line() {
-        assertOneLine(CommandRun.of(Map.of("ROLLCALL_PORT", "x")), "ROLLCALL_PORT", "'x'", "0 to 65535");
-        assertOneLine(CommandRun.of(Map.of("ROLLCALL_PRT", "1"), "config"), "ROLLCALL_PRT", "ROLLCALL_PORT");
-        assertOneLine(
-                CommandRun.of(Map.of("ROLLCALL_CONFIG", "missing.yaml"), "config"), "missing.yaml", "does not exist");
+        CommandRun.of(Map.of("ROLLCALL_PORT", "x")).expectFailure(2, "ROLLCALL_PORT", "'x'", "0 to 65535");
+        CommandRun.of(Map.of("ROLLCALL_PRT", "1"), "config").expectFailure(2, "ROLLCALL_PRT", "ROLLCALL_PORT");
+        CommandRun.of(Map.of("ROLLCALL_CONFIG", "missing.yaml"), "config").expectFailure(2, "missing.yaml", "does not exist");
     }
 
     @Test
     void a_wrong_file_ends_with_2_and_one_line() throws IOException {
         Path file = Files.writeString(folder.resolve("wrong.yaml"), "limits:\n  queue: lots\n");
 
-        assertOneLine(
-                CommandRun.of("serve", "--config", file.toString()),
+        CommandRun.of("serve", "--config", file.toString()).expectFailure(2,
                 "limits.queue: 'lots'",
                 "file " + file,
                 "1 to 100000");
@@ -90,21 +81,16 @@ class CommandLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"serve", "demo"})
-    void a_port_that_is_taken_ends_with_2_and_one_line(String command) throws IOException {
-        try (Node other = new Node(Config.of(Map.of("port", "0", "shutdown.grace", "0ms")))) {
-            other.start();
-
-            CommandRun ended = CommandRun.of(command, "--port", String.valueOf(other.port()));
-
-            assertOneLine(ended, "cannot listen on 127.0.0.1 port " + other.port(), "--port 0");
+    void a_port_that_is_taken_ends_with_2_and_one_line(String command) {
+ try (LocalNode other = new LocalNode()) {
+CommandRun.of(command, "--port", String.valueOf(other.port())).expectFailure(2, "cannot listen on 127.0.0.1 port " + other.port(), "--port 0");
         }
     }
 
     @Test
     void version_and_help_end_with_0() {
-        CommandRun version = CommandRun.of("--version");
+        CommandRun version = CommandRun.of("--version").expect(0);
 
-        assertThat(version.code()).isZero();
         assertThat(version.out())
                 .startsWith("rollcall ")
                 .contains("Java " + Runtime.version())
@@ -117,9 +103,8 @@ class CommandLineTest {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "delta.retention: 1m\n");
 
         CommandRun ended = CommandRun.of(
-                Map.of("ROLLCALL_NAME", "one"), "config", "--config", file.toString(), "--port", "1", "--insecure");
+                Map.of("ROLLCALL_NAME", "one"), "config", "--config", file.toString(), "--port", "1", "--insecure").expect(0);
 
-        assertThat(ended.code()).isZero();
         assertThat(ended.out()).hasLineCount(Features.KEYS.all().size());
         assertThat(ended.out().lines().map(line -> line.replaceAll(" +", " ")))
                 .contains(
@@ -152,10 +137,7 @@ class CommandLineTest {
     @Tag("system")
     void serve_says_that_its_data_directory_has_persistent_entries() throws Exception {
         try (LocalNode node = LocalNode.inRealTime("data-dir=" + folder)) {
-            node.putJson(
-                            "/api/v1/instances/DB/db-1?ephemeral=false",
-                            InstanceBody.up("DB", "db-1").json())
-                    .expect(200);
+            node.persist(Instances.up("DB", "db-1"));
         }
 
         try (TestProcess process = start("serve", "--port", "0", "--data-dir", folder.toString())) {

@@ -1,5 +1,10 @@
 package io.rollcall.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.testkit.JsonText;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Stream;
+import java.util.List;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.rollcall.server.cli.Commands;
@@ -16,6 +21,11 @@ public record CommandRun(int code, String out, String err) {
     /** Runs a command in this process, with an empty environment. */
     public static CommandRun of(String... arguments) {
         return of(Map.of(), arguments);
+    }
+
+    /** Runs a command with further arguments. */
+    public static CommandRun of(List<String> command, String... more) {
+        return of(Stream.concat(command.stream(), Stream.of(more)).toArray(String[]::new));
     }
 
     /** Runs a command in this process, with these environment variables. */
@@ -41,5 +51,21 @@ public record CommandRun(int code, String out, String err) {
             // Some commands log less, and other tests in this process read the log.
             root.setLevel(before);
         }
+    }
+
+    public CommandRun expect(int exitCode) {
+        assertThat(code).as("the exit code after%n%s%s", out, err).isEqualTo(exitCode);
+        return this;
+    }
+
+    /** Asserts that the command printed nothing but one line of error, with these words and without a stack trace. */
+    public CommandRun expectFailure(int exitCode, String... words) {
+        assertThat(err).startsWith("rollcall: ").hasLineCount(1).contains(words).doesNotContain("\tat ", "Exception", "Usage:");
+        assertThat(out).isEmpty();
+        return expect(exitCode);
+    }
+
+    public JsonNode json() {
+        return JsonText.read(out);
     }
 }

@@ -25,11 +25,9 @@ class ManualTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)\\)");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
-    private static final Pattern CLASS_NAME = Pattern.compile("\\b((?:[A-Z][a-z0-9]+){2,}(?:IT)?)\\b");
-    private static final Pattern QUOTED_CLASS_NAME = Pattern.compile("`" + CLASS_NAME.pattern() + "[`.]");
+    private static final Pattern CLASS_NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,}(?:IT)?)[`.]");
 
-    /** Names of other products that only the docs mention. */
-    private static final Set<String> FOREIGN = Set.of();
+    
 
     @Test
     void each_link_anchor_and_class_name_exists() {
@@ -59,17 +57,21 @@ class ManualTest {
                 code.put(file, read(file));
             }
         });
-        Set<String> names =
-                code.values().stream().flatMap(text -> find(CLASS_NAME, text)).collect(Collectors.toSet());
+        
         List<String> faults = new ArrayList<>();
         pages.forEach((page, text) -> Stream.concat(
                         find(LINK, text).filter(link -> !exists(link, page, pages)),
-                        find(QUOTED_CLASS_NAME, text).filter(name -> !names.contains(name) && !FOREIGN.contains(name)))
+                        find(CLASS_NAME, text).filter(name -> !isInCode(name, code)))
                 .forEach(missing -> faults.add(page.getFileName() + ": " + missing)));
-        code.forEach((file, text) -> find(PAGE_IN_CODE, text)
+        code.forEach((file, text) -> text.lines().filter(line -> line.contains("docs/")).flatMap(line -> find(PAGE_IN_CODE, line))
                 .filter(link -> !exists(link, root.resolve("README.md"), pages))
                 .forEach(missing -> faults.add(file.getFileName() + ": " + missing)));
         return faults;
+    }
+
+    private static boolean isInCode(String name, Map<Path, String> code) {
+        Pattern word = Pattern.compile("\\b" + name + "\\b");
+        return code.values().stream().anyMatch(text -> text.contains(name) && word.matcher(text).find());
     }
 
     private static boolean exists(String link, Path from, Map<Path, String> pages) {

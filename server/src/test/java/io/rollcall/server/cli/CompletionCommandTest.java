@@ -26,9 +26,7 @@ class CompletionCommandTest {
     static Path folder = Path.of(".");
 
     private static String script(String shell) {
-        CommandRun run = CommandRun.of("completion", shell);
-        assertThat(run.code()).as(run.err()).isZero();
-        return run.out();
+        return CommandRun.of("completion", shell).expect(0).out();
     }
 
     @BeforeAll
@@ -110,9 +108,8 @@ class CompletionCommandTest {
 
     @Test
     void another_shell_is_refused() {
-        CommandRun run = CommandRun.of("completion", "cmd");
+        CommandRun run = CommandRun.of("completion", "cmd").expect(2);
 
-        assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .isEqualToIgnoringNewLines("rollcall: 'cmd' is no shell that can be completed; use bash, zsh or fish");
     }

@@ -11,9 +11,8 @@ import picocli.CommandLine;
 class HelpCommandTest {
     @Test
     void help_lists_each_command_and_an_example_on_one_screen() {
-        CommandRun help = CommandRun.of("--help");
+        CommandRun help = CommandRun.of("--help").expect(0);
 
-        assertThat(help.code()).isZero();
         assertThat(help.out().lines().toList())
                 .hasSizeLessThanOrEqualTo(24)
                 .allMatch(line -> line.length() <= 80)
@@ -40,9 +39,8 @@ class HelpCommandTest {
 
     @Test
     void help_settings_explains_every_key_within_80_columns() {
-        CommandRun help = CommandRun.of("help", "settings");
+        CommandRun help = CommandRun.of("help", "settings").expect(0);
 
-        assertThat(help.code()).isZero();
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 80);
         Features.KEYS.all().forEach(key -> assertThat(help.out())
                 .containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
@@ -51,9 +49,8 @@ class HelpCommandTest {
 
     @Test
     void help_of_a_command_is_the_same_with_both_spellings_and_names_the_list_of_settings() {
-        CommandRun help = CommandRun.of("serve", "--help");
+        CommandRun help = CommandRun.of("serve", "--help").expect(0);
 
-        assertThat(help.code()).isZero();
         assertThat(help.out()).contains("--port", "--config", "rollcall help settings");
         assertThat(CommandRun.of("help", "serve")).isEqualTo(help);
         assertThat(CommandRun.of("help", "raft", "add").out()).contains("MEMBER");

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli;
 
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
@@ -20,12 +21,10 @@ class NamespaceOptionTest {
     @TempDir
     Path folder = Path.of(".");
 
-    private LocalNode start(String... settings) {
-        return LocalNode.inRealTime(Stream.concat(Stream.of("data-dir=" + folder.resolve("data")), Stream.of(settings))
-                .toArray(String[]::new));
-    }
+    @AutoClose
+private final LocalNode node = new LocalNode();
 
-    private static void register(LocalNode node, String prefix, String id) {
+    private void register(String prefix, String id) {
         node.post(prefix + "/eureka/apps/SHOP", InstanceBody.up("SHOP", id).json())
                 .expect(204);
     }
@@ -36,70 +35,64 @@ class NamespaceOptionTest {
         return CommandRun.of(environment, line.replace("URL", at).split(" ", -1));
     }
 
-    private static CommandRun run(LocalNode node, String line) {
+    private CommandRun run(String line) {
         return run(Map.of(), node.url(), line);
     }
 
     @Test
     void commands_read_and_change_only_their_namespace() {
-        try (LocalNode node = start()) {
-            register(node, "", "s-1");
-            register(node, "/ns/dev", "s-1");
-            register(node, "/ns/dev", "s-2");
+            register("", "s-1");
+            register("/ns/dev", "s-1");
+            register("/ns/dev", "s-2");
 
             assertThat(run(IN_DEV, node.url(), "ls shop").out()).contains("s-1", "s-2");
             assertThat(run(IN_DEV, node.url(), "ls shop --namespace public").out())
                     .contains("s-1")
                     .doesNotContain("s-2");
-            assertThat(run(node, "override shop s-1 down --namespace DEV").out())
+            assertThat(run("override shop s-1 down --namespace DEV").out())
                     .contains("SHOP s-1 is down now");
-            assertThat(run(node, "why shop s-1 --namespace dev").out())
+            assertThat(run("why shop s-1 --namespace dev").out())
                     .startsWith("SHOP s-1 is listed")
                     .containsPattern("rollcall override .*--namespace dev");
-            assertThat(run(node, "override shop s-1 none --namespace dev").out())
+            assertThat(run("override shop s-1 none --namespace dev").out())
                     .contains("SHOP s-1 is up");
-            assertThat(run(node, "drain shop s-1 --namespace dev").out()).contains("SHOP s-1 is out of service");
-            assertThat(run(node, "cancel shop s-1 --namespace dev").out()).contains("SHOP s-1 is removed");
-            assertThat(run(node, "get shop other --namespace dev").err()).contains("rollcall ls SHOP --namespace dev");
-            assertThat(run(node, "get shop s-1").out()).containsPattern("status +up\\R");
+            assertThat(run("drain shop s-1 --namespace dev").out()).contains("SHOP s-1 is out of service");
+            assertThat(run("cancel shop s-1 --namespace dev").out()).contains("SHOP s-1 is removed");
+            assertThat(run("get shop other --namespace dev").err()).contains("rollcall ls SHOP --namespace dev");
+            assertThat(run("get shop s-1").out()).containsPattern("status +up\\R");
             for (String command : List.of("cluster", "raft status", "doctor")) {
-                assertThat(run(node, command + " --namespace dev").err())
+                assertThat(run(command + " --namespace dev").err())
                         .as(command)
                         .isEmpty();
             }
-        }
     }
 
     @Test
     void a_persistent_entry_belongs_to_its_namespace_and_a_backup_has_all() {
-        try (LocalNode node = start()) {
             CommandRun stored = run(IN_DEV, node.url(), "register db --id db-1 --port 5432 --persistent");
             String file = folder.resolve("backup").toString();
 
             assertThat(stored.out()).contains("rollcall cancel DB db-1 --namespace dev");
-            assertThat(run(node, "ls").out()).contains("No instance");
-            assertThat(run(node, "snapshot save " + file + " --namespace dev").err())
+            assertThat(run("ls").out()).contains("No instance");
+            assertThat(run("snapshot save " + file + " --namespace dev").err())
                     .contains("contains all namespaces");
             assertThat(run(IN_DEV, node.url(), "snapshot save " + file).out()).contains("Saved 1 entry");
-        }
     }
 
     @Test
     void import_and_diff_use_the_namespace_wherever_the_url_names_none() {
-        try (LocalNode node = start()) {
-            register(node, "", "s-1");
+            register("", "s-1");
 
-            assertThat(run(node, "diff URL/ns/public URL --namespace dev").out())
+            assertThat(run("diff URL/ns/public URL --namespace dev").out())
                     .contains("SHOP/s-1: only at the first");
-            assertThat(run(node, "import --from URL/ns/public --namespace dev").out())
+            assertThat(run("import --from URL/ns/public --namespace dev").out())
                     .contains("1 instance came over");
-            assertThat(run(node, "diff URL/ns/public URL --namespace dev").out())
+            assertThat(run("diff URL/ns/public URL --namespace dev").out())
                     .contains("No difference");
-            assertThat(run(node, "import --from URL --to URL/ns/test --namespace dev")
+            assertThat(run("import --from URL --to URL/ns/test --namespace dev")
                             .out())
                     .contains("1 instance came over");
             node.get("/ns/test/eureka/apps/SHOP/s-1").expect(200);
-        }
     }
 
     @Test
@@ -113,23 +106,21 @@ class NamespaceOptionTest {
         assertThat(CommandRun.of(add.replace(" read ", " admin ").split(" ", -1))
                         .err())
                 .contains("only the roles read");
-        try (LocalNode node = start("access.file=" + folder.resolve("access"))) {
-            String at = node.url().replace("//", "//team:" + secret + "@");
+        try (LocalNode secured = new LocalNode("access.file=" + folder.resolve("access"))) {
+String at = secured.url().replace("//", "//team:" + secret + "@");
 
-            assertThat(run(IN_DEV, at, "ls").code()).isZero();
+            run(IN_DEV, at, "ls").expect(0);
             assertThat(run(Map.of(), at, "ls").err()).contains("no rights in the namespace public, only in dev,team-*");
         }
     }
 
     @Test
     void a_wrong_namespace_is_refused_with_its_source() {
-        try (LocalNode node = start()) {
             assertThat(run(Map.of("ROLLCALL_NAMESPACE", "a/b"), node.url(), "ls")
                             .err())
                     .startsWith("rollcall: ROLLCALL_NAMESPACE: 'a/b' is not a namespace");
-            assertThat(run(node, "ls --at URL/ns/test --namespace dev").err())
+            assertThat(run("ls --at URL/ns/test --namespace dev").err())
                     .startsWith("rollcall: --namespace: ")
                     .contains("name the namespace in one place only");
-        }
     }
 }

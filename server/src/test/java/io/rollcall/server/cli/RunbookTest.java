@@ -45,26 +45,23 @@ class RunbookTest {
             return;
         }
         assertThat(words.get(0)).as(line).isEqualTo("rollcall");
-        CommandRun run = CommandRun.of(words.subList(1, words.size()).toArray(String[]::new));
         // doctor finds problems, because these nodes are no cluster.
-        assertThat(run.code())
-                .as("%s%n%s%s", line, run.out(), run.err())
-                .isEqualTo(words.get(1).equals("doctor") ? 1 : 0);
+CommandRun.of(words.subList(1, words.size())).expect(words.get(1).equals("doctor") ? 1 : 0);
     }
 
     @Test
     void each_command_works(@TempDir Path folder) throws IOException {
         String access = new AccessList(folder).add("ops", "admin").path().toString();
-        try (LocalNode a = LocalNode.inRealTime("name=a", "start.warm-up=0s");
-                LocalNode b = LocalNode.inRealTime("name=b", "start.warm-up=0s");
-                LocalNode c = LocalNode.inRealTime("name=c", "start.warm-up=0s")) {
+        try (LocalNode a = new LocalNode("name=a");
+                LocalNode b = new LocalNode("name=b");
+                LocalNode c = new LocalNode("name=c")) {
             String page = Files.readString(PAGE)
                     .replace("http://10.0.0.5:8761", a.url())
                     .replace("http://10.0.0.6:8761", b.url())
                     .replace("http://10.0.0.7:8761", c.url())
                     .replace("/etc/rollcall/access", access);
             for (LocalNode node : List.of(a, b, c)) {
-                node.register(Instances.registered(Instances.up("ORDERS", "orders-1")));
+                node.register(Instances.up("ORDERS", "orders-1"));
             }
             List<String> lines =
                     find(BLOCK, page).stream().flatMap(String::lines).toList();

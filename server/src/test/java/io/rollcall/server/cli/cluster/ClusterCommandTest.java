@@ -27,13 +27,11 @@ class ClusterCommandTest {
     }
 
     private static String cluster(LocalNode node) {
-        CommandRun run = CommandRun.of("cluster", "--at", node.url());
-        assertThat(run.code()).as(run.err()).isZero();
-        return run.out();
+        return CommandRun.of("cluster", "--at", node.url()).expect(0).out();
     }
 
     private static void assertOnlyTheHomeKnowsTheRenewals(LocalNode home, LocalNode other) {
-        home.register(Instances.registered(Instances.up("SHOP", "s-1")));
+        home.register(Instances.up("SHOP", "s-1"));
         Eventually.until("the other node lists it", () -> other.find("SHOP", "s-1") != null);
 
         assertThat(instance("get", home)).contains("lease       renewed ");

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.cluster;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
@@ -12,29 +15,24 @@ import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.CommandRun;
 import org.junit.jupiter.api.Test;
 
+@WireMockTest
 class RaftAddTest {
     @Test
-    void the_command_asks_again_while_the_new_member_catches_up() {
-        WireMockServer node = new WireMockServer(0);
-        node.start();
-        try {
-            node.stubFor(post(anyUrl())
+    void the_command_asks_again_while_the_new_member_catches_up(WireMockRuntimeInfo node) {
+            stubFor(post(anyUrl())
                     .inScenario("add")
                     .whenScenarioStateIs(Scenario.STARTED)
                     .willReturn(jsonResponse("{\"detail\":\"" + MembershipResult.STILL_CATCHING_UP + "\"}", 409))
                     .willSetStateTo("caught up"));
-            node.stubFor(post(anyUrl())
+            stubFor(post(anyUrl())
                     .inScenario("add")
                     .whenScenarioStateIs("caught up")
                     .willReturn(okJson("{\"members\":[\"a\",\"b\"]}")));
 
-            CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", node.baseUrl());
+            CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", node.getHttpBaseUrl()).expect(0);
 
-            assertThat(run.code()).isZero();
             assertThat(run.err()).isEqualToIgnoringNewLines("the new member is still catching up");
             assertThat(run.out()).contains("\"b\"");
-        } finally {
-            node.stop();
-        }
+        
     }
 }

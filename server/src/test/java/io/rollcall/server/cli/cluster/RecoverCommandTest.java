@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.cluster;
 
+import java.util.List;
+import io.rollcall.testkit.Instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
@@ -25,21 +27,14 @@ class RecoverCommandTest {
     Path folder = Path.of(".");
 
     private void assertRefused(String message, String... options) {
-        CommandRun run = CommandRun.of(
-                Stream.concat(Stream.of("raft", "recover"), Stream.of(options)).toArray(String[]::new));
-
-        assertThat(run.err()).startsWith("rollcall: ").hasLineCount(1).contains(message);
-        assertThat(run.code()).isEqualTo(2);
+        CommandRun.of(List.of("raft", "recover"), options).expectFailure(2, message);
     }
 
     @Test
     void a_group_is_recovered_only_if_its_node_is_stopped_and_the_operator_confirms() throws IOException {
         Path data = folder.resolve("a");
         try (LocalNode node = LocalNode.inRealTime("name=a", "data-dir=" + folder, "start.warm-up=0s")) {
-            node.putJson(
-                            "/api/v1/instances/DB/db-1?ephemeral=false",
-                            InstanceBody.up("DB", "db-1").json())
-                    .expect(200);
+            node.persist(Instances.up("DB", "db-1"));
             assertRefused("a running node uses the data directory " + data, data.toString(), "--yes");
         }
         assertRefused("is not the directory of a node with persistent entries", folder.toString());

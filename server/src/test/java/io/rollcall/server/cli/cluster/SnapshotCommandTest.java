@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,17 +36,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotCommandTest {
     private static final Map<String, String> METADATA = Map.of("zone", "öst\n\"1\"", "rollcall.check", "tcp");
 
-    private final LocalNode node = new LocalNode();
+    
+@AutoClose
+private final LocalNode node = new LocalNode();
+
     private final Path file;
 
     SnapshotCommandTest(@TempDir Path folder) {
         this.file = folder.resolve("entries.gz");
     }
 
-    @AfterEach
-    void close() {
-        node.close();
-    }
+    
 
     private static InstanceKey persist(LocalNode at, String id) {
         return at.persist(LocalNode.instance("DB", id).withMetadata(METADATA));
@@ -56,9 +57,7 @@ class SnapshotCommandTest {
     }
 
     private CommandRun run(LocalNode at, String command, String... options) {
-        List<String> words = new ArrayList<>(List.of("snapshot", command, file.toString(), "--at", at.url()));
-        words.addAll(List.of(options));
-        return CommandRun.of(words.toArray(String[]::new));
+        return CommandRun.of(List.of("snapshot", command, file.toString(), "--at", at.url()), options);
     }
 
     private String text() throws IOException {
@@ -143,7 +142,7 @@ class SnapshotCommandTest {
         assertThat(entry(node, "changed").override()).isEqualTo(InstanceStatus.STARTING);
 
         CommandRun all = run(node, "restore", "--json");
-        assertThat(JsonText.read(all.out()).path("restored").asInt()).isEqualTo(1);
+        assertThat(all.json().path("restored").asInt()).isEqualTo(1);
         assertThat(entry(node, "changed").instance()).isEqualTo(saved);
         assertThat(entry(node, "changed").override()).isNull();
         assertThat(entry(node, "later")).isNotNull();
@@ -173,12 +172,10 @@ class SnapshotCommandTest {
     void a_file_is_replaced_only_if_that_is_asked_for() throws IOException {
         Files.writeString(file, "other");
 
-        CommandRun refused = run(node, "save");
-        assertThat(refused.err()).contains(file + " exists; --force replaces it");
-        assertThat(refused.code()).isEqualTo(2);
+        run(node, "save").expectFailure(2, file + " exists; --force replaces it");
         assertThat(file).hasContent("other");
 
-        JsonNode saved = JsonText.read(run(node, "save", "--force", "--json").out());
+        JsonNode saved = run(node, "save", "--force", "--json").json();
         assertThat(saved.path("entries").asInt()).isZero();
         assertThat(saved.path("bytes").asLong()).isEqualTo(Files.size(file));
     }
@@ -188,9 +185,7 @@ class SnapshotCommandTest {
         persist(node, "db-1");
         node.store.simulate(Fault.NO_QUORUM);
 
-        CommandRun refused = run(node, "save");
-        assertThat(refused.err()).contains("simulated loss of the quorum");
-        assertThat(refused.code()).isEqualTo(2);
+        run(node, "save").expectFailure(2, "simulated loss of the quorum");
         assertThat(file).doesNotExist();
 
         assertThat(run(node, "save", "--stale").out()).contains("Saved 1 entry");
@@ -227,10 +222,7 @@ class SnapshotCommandTest {
         String text = text();
         Files.writeString(file, text.replaceFirst(part, by == null ? "" : by), StandardCharsets.UTF_8);
         try (LocalNode other = new LocalNode()) {
-            CommandRun refused = run(other, "restore");
-
-            assertThat(refused.err()).contains("cannot restore " + file + ": " + message);
-            assertThat(refused.code()).isEqualTo(2);
+            run(other, "restore").expectFailure(2, "cannot restore " + file + ": " + message);
             assertThat(other.store.copy().entries()).isEmpty();
         }
     }
@@ -245,7 +237,7 @@ class SnapshotCommandTest {
 
         whole[whole.length / 2] ^= 0x55;
         Files.write(file, whole);
-        assertThat(run(node, "restore").code()).isEqualTo(2);
+        run(node, "restore").expect(2);
     }
 
     @Test

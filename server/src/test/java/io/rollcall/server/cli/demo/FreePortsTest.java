@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.demo;
 
+import io.rollcall.testkit.Ports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class FreePortsTest {
     @Test
     void a_wished_port_is_used_if_it_is_free_and_replaced_if_it_is_taken() throws IOException {
-        int free = FreePorts.find(List.of(0)).get(0);
+        int free = Ports.free();
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             List<Integer> found = FreePorts.find(List.of(taken.getLocalPort(), free, 0));
 

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
@@ -23,14 +26,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@WireMockTest
 class DoctorCommandTest {
     @TempDir
     Path folder = Path.of(".");
 
     private static CommandRun doctor(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("doctor"));
-        all.addAll(List.of(arguments));
-        return CommandRun.of(all.toArray(String[]::new));
+        return CommandRun.of(List.of("doctor"), arguments);
     }
 
     private static CommandRun atNodes(String urls) {
@@ -39,9 +41,8 @@ class DoctorCommandTest {
 
     @Test
     void a_good_configuration_has_only_short_lines_and_exit_code_0() {
-        CommandRun run = doctor("--port", "0");
+        CommandRun run = doctor("--port", "0").expect(0);
 
-        assertThat(run.code()).as(run.out()).isZero();
         assertThat(run.out().lines()).allMatch(line -> line.matches("ok      .{1,72}"));
         assertThat(run.err()).isEmpty();
     }
@@ -50,9 +51,8 @@ class DoctorCommandTest {
     void a_problem_has_a_line_with_its_cause_and_one_to_change() throws IOException {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "port: 0\ntls.required: false\n");
 
-        CommandRun run = doctor("--config", file.toString());
+        CommandRun run = doctor("--config", file.toString()).expect(1);
 
-        assertThat(run.code()).isEqualTo(1);
         assertThat(run.out())
                 .contains(
                         "problem tls.required has no effect, because there is no tls.key-file.",
@@ -61,24 +61,17 @@ class DoctorCommandTest {
 
     @Test
     void a_configuration_with_which_no_node_starts_is_a_problem_and_a_wrong_option_is_not() {
-        CommandRun run = doctor("--peers", "http://b", "--json");
+        CommandRun run = doctor("--peers", "http://b", "--json").expect(1);
 
-        assertThat(run.code()).isEqualTo(1);
-        JsonNode found = json(run);
+        JsonNode found = run.json();
         assertThat(found.path("problems").asInt()).isEqualTo(1);
         assertThat(found.at("/findings/0/result").asText()).isEqualTo("problem");
         assertThat(found.at("/findings/0/what").asText()).contains("peers", "'http://b' has no host and port");
         assertThat(found.at("/findings/0/change").asText()).startsWith("use http://host:port");
-        assertThat(doctor("--prot", "1").code()).isEqualTo(2);
+        doctor("--prot", "1").expect(2);
     }
 
-    private static JsonNode json(CommandRun run) {
-        try {
-            return new ObjectMapper().readTree(run.out());
-        } catch (IOException broken) {
-            throw new AssertionError(run.out(), broken);
-        }
-    }
+    
 
     @Test
     void a_node_that_another_one_does_not_know_is_found() throws IOException {
@@ -92,8 +85,7 @@ class DoctorCommandTest {
                         "peers=http://127.0.0.1:" + portOfA + "," + c.url(),
                         "cluster-secret-file=" + secret)) {
             Eventually.asserted(() -> {
-                CommandRun run = atNodes(a.url() + "," + c.url());
-                assertThat(run.code()).isEqualTo(1);
+                CommandRun run = atNodes(a.url() + "," + c.url()).expect(1);
                 assertThat(run.out())
                         .contains(
                                 "problem The key peers of node c does not lead to node a.",
@@ -113,36 +105,28 @@ class DoctorCommandTest {
     }
 
     @Test
-    void clocks_that_differ_by_more_than_the_configuration_allows_are_found() {
-        WireMockServer late = new WireMockServer(0);
-        late.start();
+    void clocks_that_differ_by_more_than_the_configuration_allows_are_found(WireMockRuntimeInfo late) {
         try (LocalNode node = LocalNode.inRealTime()) {
-            late.stubFor(get(anyUrl())
+            stubFor(get(anyUrl())
                     .willReturn(okJson(
                                     "{\"ready\":true,\"node\":\"late\",\"mesh\":{},\"configuration\":{},\"state\":\"NONE\"}")
                             .withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
-            assertThat(atNodes(node.url() + "," + late.baseUrl()).out())
+            assertThat(atNodes(node.url() + "," + late.getHttpBaseUrl()).out())
                     .containsPattern("problem The clock of " + node.url() + "/? is \\d+ s ahead of that of "
-                            + late.baseUrl() + "/?, and clock.max-skew allows 300 s.")
+                            + late.getHttpBaseUrl() + "/?, and clock.max-skew allows 300 s.")
                     .contains("timedatectl set-ntp true");
-        } finally {
-            late.stop();
         }
     }
 
     @Test
     void a_node_that_does_not_answer_is_a_problem_and_one_that_refuses_cannot_be_looked_at() {
         String closed = "http://127.0.0.1:" + Ports.free();
-        CommandRun unanswered = atNodes(closed);
-        assertThat(unanswered.code()).isEqualTo(1);
+        CommandRun unanswered = atNodes(closed).expect(1);
         assertThat(unanswered.out()).contains("problem cannot connect to " + closed);
 
         try (LocalNode node = LocalNode.inRealTime(
                 "access.file=" + new AccessList(folder).add("ops", "operate").path())) {
-            CommandRun refused = atNodes(node.url());
-            assertThat(refused.code()).isEqualTo(2);
-            assertThat(refused.out()).isEmpty();
-            assertThat(refused.err()).hasLineCount(1).contains("--credentials-file");
+            atNodes(node.url()).expectFailure(2, "--credentials-file");
         }
     }
 }

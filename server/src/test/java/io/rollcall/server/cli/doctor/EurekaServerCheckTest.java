@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@WireMockTest
 class EurekaServerCheckTest {
     private static EurekaServerCheck check(String url) {
         return new EurekaServerCheck(
@@ -44,16 +48,11 @@ class EurekaServerCheckTest {
     }
 
     @Test
-    void a_eureka_server_is_no_problem() {
-        WireMockServer eureka = new WireMockServer(0);
-        eureka.start();
-        try {
-            eureka.stubFor(get(anyUrl()).willReturn(notFound()));
-            String url = eureka.baseUrl() + "/eureka/";
+    void a_eureka_server_is_no_problem(WireMockRuntimeInfo eureka) {
+            stubFor(get(anyUrl()).willReturn(notFound()));
+            String url = eureka.getHttpBaseUrl() + "/eureka/";
             assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
-        } finally {
-            eureka.stop();
-        }
+        
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.instances;
 
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.LeaseTerms;
@@ -11,13 +14,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CancelCommandTest {
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+    private CommandRun run(String... command) {
+        return CommandRun.of(List.of(command), "--at", node.url());
+    }
+
     @Test
     void an_instance_whose_client_runs_is_said_to_come_back() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300))));
+            node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300)));
 
-            CommandRun run = CommandRun.of("cancel", "SHOP", "s-1", "--at", node.url());
-            CommandRun again = CommandRun.of("cancel", "SHOP", "s-1", "--at", node.url());
+            CommandRun run = run("cancel", "SHOP", "s-1");
+            CommandRun again = run("cancel", "SHOP", "s-1");
 
             assertThat(run.out())
                     .startsWith("SHOP s-1 is removed.")
@@ -25,21 +34,15 @@ class CancelCommandTest {
             assertThat(node.find("SHOP", "s-1")).isNull();
             assertThat(again.code()).isEqualTo(1);
             assertThat(again.err()).contains("no instance of SHOP is registered");
-        }
     }
 
     @Test
-    @Tag("system")
     void an_instance_that_no_longer_renews_stays_away() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60))));
-            Eventually.until(() -> CommandRun.of("get", "SHOP", "s-1", "--at", node.url())
-                    .out()
-                    .matches("(?s).*renewed ([2-9]|[0-9]{2,})s ago.*"));
+            node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60)));
+            node.pass(Duration.ofSeconds(2));
 
-            CommandRun run = CommandRun.of("cancel", "SHOP", "s-1", "--json", "--at", node.url());
+            CommandRun run = run("cancel", "SHOP", "s-1", "--json");
 
             assertThat(run.out()).contains("\"comesBack\" : false");
-        }
     }
 }

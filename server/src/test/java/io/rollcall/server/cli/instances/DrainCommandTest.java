@@ -1,5 +1,9 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.client.model.InstanceKey;
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
@@ -16,28 +20,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@WireMockTest
 class DrainCommandTest {
     private static final String BEHIND =
             """
             {"complete":false,"watchers":10,"behind":2,"pollers":0,"slowestPollMillis":0,
              "nodes":[{"name":"a","state":"TELLING"},{"name":"b","state":"UNANSWERED"}]}""";
 
-    private final WireMockServer mock = new WireMockServer(0);
-
-    @BeforeEach
-    void start() {
-        mock.start();
-    }
-
-    @AfterEach
-    void stop() {
-        mock.stop();
-    }
+    
 
     @Test
     void an_instance_is_taken_out_of_service() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+        try (LocalNode node = new LocalNode()) {
+            InstanceKey key = node.register("SHOP", "s-1");
             node.get("/eureka/apps");
 
             CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", node.url());
@@ -47,26 +42,24 @@ class DrainCommandTest {
                             "SHOP s-1 is out of service. Clients that watch, and know it: 0.",
                             "Others ask from time to time. Wait another 30s before you stop it.");
             assertThat(run.err()).isEmpty();
-            var drained = node.find("SHOP", "s-1");
-            assertThat(drained == null ? null : drained.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            assertThat(CommandRun.of("drain", "SHOP", "s-2", "--at", node.url()).code())
-                    .isEqualTo(1);
+            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+            CommandRun.of("drain", "SHOP", "s-2", "--at", node.url()).expect(1);
         }
     }
 
     @Test
-    void progress_is_shown_until_all_clients_know() {
-        mock.stubFor(post(anyUrl())
+    void progress_is_shown_until_all_clients_know(WireMockRuntimeInfo mock) {
+        stubFor(post(anyUrl())
                 .inScenario("drain")
                 .whenScenarioStateIs(Scenario.STARTED)
                 .willSetStateTo("told")
                 .willReturn(okJson(BEHIND)));
-        mock.stubFor(post(anyUrl())
+        stubFor(post(anyUrl())
                 .inScenario("drain")
                 .whenScenarioStateIs("told")
                 .willReturn(okJson("{\"complete\":true,\"watchers\":12,\"pollers\":0}")));
 
-        CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl());
+        CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.getHttpBaseUrl());
 
         assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not answer");
         assertThat(run.out().strip()).isEqualTo("SHOP s-1 is out of service. Clients that watch, and know it: 12.");
@@ -74,13 +67,11 @@ class DrainCommandTest {
 
     @Test
     @Tag("system")
-    void a_client_that_does_not_learn_of_it_ends_the_command_with_1() {
-        mock.stubFor(post(anyUrl()).willReturn(okJson(BEHIND).withFixedDelay(600)));
+    void a_client_that_does_not_learn_of_it_ends_the_command_with_1(WireMockRuntimeInfo mock) {
+        stubFor(post(anyUrl()).willReturn(okJson(BEHIND).withFixedDelay(600)));
 
-        CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
+        CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.getHttpBaseUrl());
 
-        assertThat(run.code()).isEqualTo(1);
-        assertThat(run.out()).isEmpty();
-        assertThat(run.err()).hasLineCount(1).contains("out of service, but not all clients know: 2 of 12");
+        run.expectFailure(1, "out of service, but not all clients know: 2 of 12");
     }
 }

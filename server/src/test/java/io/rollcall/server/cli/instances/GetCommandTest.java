@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.testkit.JsonText;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,13 +16,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class GetCommandTest {
+    @AutoClose
+    private final LocalNode node = LocalNode.inRealTime();
+
+    private CommandRun run(String... command) {
+        return CommandRun.of(List.of(command), "--at", node.url());
+    }
+
     @Test
     void an_instance_is_shown_without_control_characters() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(
-                    Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb"))));
+            node.register(Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb")));
 
-            CommandRun shown = CommandRun.of("get", "shop", "Bob's \"1\"", "--at", node.url());
+            CommandRun shown = run("get", "shop", "Bob's \"1\"");
 
             assertThat(shown.out().lines().map(line -> line.replaceAll("[0-9]+s", "Ns")))
                     .containsExactly(
@@ -30,39 +38,34 @@ class GetCommandTest {
                             "  lease       renewed Ns ago, ends in Ns",
                             "  metadata    note=?[2Ja?b");
             assertThat(shown.code()).isZero();
-        }
     }
 
     @Test
-    void an_override_and_the_registered_status_are_both_shown() throws IOException {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+    void an_override_and_the_registered_status_are_both_shown() {
+            node.register(Instances.up("SHOP", "s-1"));
             node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
                     .expect(204);
 
-            CommandRun shown = CommandRun.of("get", "SHOP", "s-1", "--at", node.url());
-            CommandRun json = CommandRun.of("get", "SHOP", "s-1", "--at", node.url(), "--json");
+            CommandRun shown = run("get", "SHOP", "s-1");
+            CommandRun json = run("get", "SHOP", "s-1", "--json");
 
             assertThat(shown.out())
                     .contains("  status      out of service: an operator set out of service, the instance says up");
-            assertThat(new ObjectMapper().readTree(json.out()).path("stated").asText())
+            assertThat(json.json().path("stated").asText())
                     .isEqualTo("UP");
-        }
     }
 
     @Test
-    void json_escapes_the_controls_that_its_syntax_permits() throws Exception {
-        try (LocalNode node = LocalNode.inRealTime()) {
+    void json_escapes_the_controls_that_its_syntax_permits() {
             String sent = "\u009b31m\u007f\u202e";
-            node.register(Instances.registered(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent))));
+            node.register(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent)));
 
-            String printed = CommandRun.of("get", "SHOP", "s-1", "--at", node.url(), "--json")
+            String printed = run("get", "SHOP", "s-1", "--json")
                     .out();
 
             assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
-            assertThat(new ObjectMapper().readTree(printed).findValue("a").asText())
+            assertThat(JsonText.read(printed).findValue("a").asText())
                     .isEqualTo(sent);
-        }
     }
 
     @ParameterizedTest
@@ -76,13 +79,11 @@ class GetCommandTest {
                 "SHOP|' '|2|no instance can have this name: Missing instanceId"
             })
     void an_unknown_or_impossible_name_is_explained(String app, String id, int code, String message) {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            node.register(Instances.up("SHOP", "s-1"));
 
-            CommandRun run = CommandRun.of("get", app, id, "--at", node.url());
+            CommandRun run = run("get", app, id).expect(code);
 
             assertThat(run.err().lines()).containsExactly("rollcall: " + message);
-            assertThat(run.code()).isEqualTo(code);
-        }
+            
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.instances;
 
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,19 +17,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ListCommandTest {
-    private static void register(LocalNode node, String app, String id, InstanceStatus status) {
-        node.register(Instances.registered(Instances.up(app, id).withStatus(status)));
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+    private void register( String app, String id, InstanceStatus status) {
+        node.register(Instances.up(app, id).withStatus(status));
+    }
+
+    private CommandRun run(String... command) {
+        return CommandRun.of(List.of(command), "--at", node.url());
     }
 
     @Test
     void applications_are_listed_with_their_statuses_in_words() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            CommandRun empty = CommandRun.of("ls", "--at", node.url());
-            register(node, "SHOP", "s-1", InstanceStatus.UP);
-            register(node, "SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
-            register(node, "CART", "c-1", InstanceStatus.DOWN);
+            CommandRun empty = run("ls");
+            register("SHOP", "s-1", InstanceStatus.UP);
+            register("SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
+            register("CART", "c-1", InstanceStatus.DOWN);
 
-            CommandRun listed = CommandRun.of("ls", "--at", node.url());
+            CommandRun listed = run("ls");
 
             assertThat(empty.out().lines()).containsExactly("No instance is registered.");
             assertThat(listed.out().lines())
@@ -36,66 +44,54 @@ class ListCommandTest {
                             "CART         1          1 down",
                             "SHOP         2          1 up, 1 out of service");
             assertThat(listed.code()).isZero();
-        }
     }
 
     @Test
     void instances_are_listed_for_a_name_in_any_letter_case_with_spaces_and_quotes() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            register(node, "BOB'S \"SHOP\"", "s 1%2F", InstanceStatus.STARTING);
+            register("BOB'S \"SHOP\"", "s 1%2F", InstanceStatus.STARTING);
 
             CommandRun listed = CommandRun.of("ls", "bob's \"Shop\"", "--at", node.serviceUrl());
 
-            assertThat(listed.out().lines().map(line -> line.replaceAll("[0-9]+s ago", "0s ago")))
+            assertThat(listed.out().lines())
                     .containsExactly(
                             "INSTANCE  STATUS    ADDRESS        RENEWED", "s 1%2F    starting  10.0.0.1:8080  0s ago");
-        }
     }
 
     @Test
     void an_ipv6_address_has_brackets_before_its_port() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true))));
+            node.register(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true)));
 
-            assertThat(CommandRun.of("ls", "six", "--at", node.url()).out()).contains("  [2001:db8::2]:8080  ");
-        }
+            assertThat(run("ls", "six").out()).contains("  [2001:db8::2]:8080  ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ".", "..", "a/b"})
     void a_name_that_no_application_can_have_is_refused(String name) {
-        CommandRun run = CommandRun.of("ls", name);
-
-        assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).hasLineCount(1).contains("no instance can have this name: ");
+        run("ls", name).expectFailure(2, "no instance can have this name: ");
     }
 
     @Test
-    void json_is_one_document() throws IOException {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            register(node, "SHOP", "s-1", InstanceStatus.UP);
+    void json_is_one_document() {
+            register("SHOP", "s-1", InstanceStatus.UP);
 
-            CommandRun all = CommandRun.of("ls", "--json", "--at", node.url());
-            CommandRun one = CommandRun.of("ls", "SHOP", "--json", "--at", node.url());
+            CommandRun all = run("ls", "--json");
+            CommandRun one = run("ls", "SHOP", "--json");
 
-            assertThat(new ObjectMapper().readTree(all.out()).path("instances").asInt())
+            assertThat(all.json().path("instances").asInt())
                     .isEqualTo(1);
-            assertThat(new ObjectMapper()
-                            .readTree(one.out())
+            assertThat(one.json()
                             .at("/instances/0/id")
                             .asText())
                     .isEqualTo("s-1");
             assertThat(all.err() + one.err()).isEmpty();
-        }
     }
 
     @Test
     void an_unknown_application_ends_with_1_and_the_name_that_was_meant() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            register(node, "ORDERS", "o-1", InstanceStatus.UP);
+            register("ORDERS", "o-1", InstanceStatus.UP);
 
-            CommandRun near = CommandRun.of("ls", "ODERS", "--at", node.url());
-            CommandRun far = CommandRun.of("ls", "X\u202e", "--json", "--at", node.url());
+            CommandRun near = run("ls", "ODERS");
+            CommandRun far = run("ls", "X\u202e", "--json");
 
             assertThat(near.code()).isEqualTo(1);
             assertThat(near.err().lines())
@@ -104,6 +100,5 @@ class ListCommandTest {
             assertThat(far.out()).isEmpty();
             assertThat(far.err().lines())
                     .containsExactly("rollcall: no instance of X? is registered; rollcall ls lists what is");
-        }
     }
 }

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.client.model.InstanceKey;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
@@ -13,55 +16,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OverrideCommandTest {
     private static final String ID = "Bob's \"1\" %2F";
 
-    private static InstanceStatus status(LocalNode node) {
-        var instance = node.find("SHOP", ID);
-        return instance == null ? InstanceStatus.UNKNOWN : instance.status();
-    }
+    @AutoClose
+    private final LocalNode node = new LocalNode();
+
+
+    private CommandRun run(String... command) {
+ return CommandRun.of(List.of(command), "--at", node.url());
+ }
+
+private InstanceStatus status() {
+return node.held(new InstanceKey("SHOP", ID)).status();
+}
 
     @ParameterizedTest
     @ValueSource(strings = {"out-of-service", "OUT_OF_SERVICE", " Out of service"})
     void a_status_is_set_in_any_spelling_and_removed_at_once(String typed) {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", ID)));
+            node.register(Instances.up("SHOP", ID));
 
-            CommandRun set = CommandRun.of("override", "shop", ID, typed, "--at", node.url());
-            InstanceStatus between = status(node);
-            CommandRun removed = CommandRun.of("override", "shop", ID, "none", "--at", node.url());
+            CommandRun set = run("override", "shop", ID, typed);
+            InstanceStatus between = status();
+            CommandRun removed = run("override", "shop", ID, "none");
 
             assertThat(set.out().strip())
                     .isEqualTo("SHOP " + ID + " is out of service now. To undo this, set the status none.");
             assertThat(between).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
             assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, as it says itself.");
-            assertThat(status(node)).isEqualTo(InstanceStatus.UP);
-        }
+            assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
+
+    
 
     @Test
     void an_instance_that_was_down_under_the_override_must_register_again() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN)));
-            CommandRun.of("override", "shop", ID, "out-of-service", "--at", node.url());
+            node.register(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN));
+            run("override", "shop", ID, "out-of-service");
 
-            CommandRun removed = CommandRun.of("override", "shop", ID, "none", "--at", node.url());
+            CommandRun removed = run("override", "shop", ID, "none");
 
             assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
-            assertThat(status(node)).isEqualTo(InstanceStatus.UNKNOWN);
-        }
+            assertThat(status()).isEqualTo(InstanceStatus.UNKNOWN);
     }
 
     @Test
     void another_status_or_an_unknown_instance_changes_nothing() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(Instances.registered(Instances.up("SHOP", ID)));
+            node.register(Instances.up("SHOP", ID));
 
-            CommandRun wrong = CommandRun.of("override", "SHOP", ID, "offline", "--at", node.url());
-            CommandRun unknown = CommandRun.of("override", "SHOP", "other", "down", "--at", node.url());
+            run("override", "SHOP", ID, "offline").expectFailure(2, "'offline'", "out-of-service");
+run("override", "SHOP", "other", "down").expectFailure(1, "SHOP has no instance other");
 
-            assertThat(wrong.code()).isEqualTo(2);
-            assertThat(wrong.err()).hasLineCount(1).contains("'offline'", "out-of-service");
-            assertThat(unknown.code()).isEqualTo(1);
-            assertThat(unknown.err()).contains("SHOP has no instance other");
-            assertThat(status(node)).isEqualTo(InstanceStatus.UP);
-        }
+            assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -53,19 +55,14 @@ class RegisterCommandTest {
             try (TestProcess command = register(url, 8_000, "--metadata", "zone=a=b", "--host", "localhost")) {
                 Eventually.until(() -> isRegistered(node));
 
-                LiveInstance shown = node.find("SHOP", "s 1");
-                assertThat(shown).isNotNull();
-                if (shown != null) {
-                    assertThat(shown.encoded().instance().metadata()).containsEntry("zone", "a=b");
-                    assertThat(shown.encoded().instance().hostName()).isEqualTo("localhost");
-                }
+                Instance shown = node.held(new InstanceKey("SHOP", "s 1")).encoded().instance();
+assertThat(shown.metadata()).containsEntry("zone", "a=b");
+assertThat(shown.hostName()).isEqualTo("localhost");
                 assertThat(command.stop()).isZero();
                 assertThat(isRegistered(node)).isFalse();
             }
             String other = node.url().replace("//", "//other:" + AccessList.secret("other") + "@");
-            CommandRun refused = CommandRun.of("register", "shop", "--id", "s", "--port", "1", "--at", other);
-            assertThat(refused.code()).isEqualTo(1);
-            assertThat(refused.err()).hasLineCount(1).contains("'other' may not register SHOP");
+            CommandRun.of("register", "shop", "--id", "s", "--port", "1", "--at", other).expectFailure(1, "'other' may not register SHOP");
         }
     }
 
@@ -132,14 +129,13 @@ class RegisterCommandTest {
             CommandRun run = CommandRun.of(
                     "register", "shop", "--id", "s", "--port", port, "--at", node.url(), "--", "sh", "-c", "exit 0");
 
-            assertThat(run.code()).isEqualTo(2);
-            assertThat(run.err()).hasLineCount(1).contains("port " + port + " answers before the program", "--now");
+            run.expectFailure(2, "port " + port + " answers before the program", "--now");
         }
     }
 
     @Test
     void a_persistent_entry_is_stored_and_replaced_and_the_command_ends() {
-        try (LocalNode node = LocalNode.inRealTime("data-dir=" + folder)) {
+        try (LocalNode node = new LocalNode()) {
             String command = "register db --id db-1 --persistent --metadata zone=east --at " + node.url();
 
             CommandRun first = CommandRun.of((command + " --port 1 --host db.invalid --ip 10.0.0.7").split(" ", -1));
@@ -170,11 +166,8 @@ class RegisterCommandTest {
                 "register shop --id a --port 80 --at NODE -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            CommandRun run = CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1));
-
-            assertThat(run.err()).hasLineCount(1).startsWith("rollcall: ").contains(message);
-            assertThat(run.code()).isEqualTo(2);
+        try (LocalNode node = new LocalNode()) {
+CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1)).expectFailure(2, message);
         }
     }
 }

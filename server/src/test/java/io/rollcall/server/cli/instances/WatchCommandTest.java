@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.testkit.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,8 +36,7 @@ class WatchCommandTest {
             node.register(Instances.registered(SHOP), Instances.registered(Instances.up("OTHER", "o-1")));
             try (TestProcess watch = CommandProcess.start("watch", "shop", "--at", node.url())) {
                 await(watch, "^[0-9:]{8}  SHOP  s-1  up$");
-                node.register(Instances.registered(
-                        SHOP.withStatus(InstanceStatus.DOWN).withLastDirtyTimestamp(1)));
+                node.register(SHOP.withStatus(InstanceStatus.DOWN).withLastDirtyTimestamp(1));
                 await(watch, "SHOP  s-1  down, was up$");
                 node.send("DELETE", "/api/v1/instances/SHOP/s-1", "").expect(204);
                 await(watch, "SHOP  s-1  removed$");
@@ -50,10 +50,10 @@ class WatchCommandTest {
     void json_is_one_document_a_line_also_from_a_secured_node(@TempDir Path folder) throws IOException {
         AccessList access = new AccessList(folder).add("ops", "operate");
         try (LocalNode node = LocalNode.inRealTime("access.file=" + access.path())) {
-            node.register(Instances.registered(SHOP));
+            node.register(SHOP);
             String url = node.url().replace("//", "//ops:" + AccessList.secret("ops") + "@");
             try (TestProcess watch = CommandProcess.start("watch", "--json", "--at", url)) {
-                JsonNode added = new ObjectMapper().readTree(await(watch, "^\\{.*ADDED.*}$"));
+                JsonNode added = JsonText.read(await(watch, "^\\{.*ADDED.*}$"));
                 node.send("DELETE", "/api/v1/instances/SHOP/s-1", "", "Authorization", AccessList.basic("ops"))
                         .expect(204);
 
@@ -61,8 +61,7 @@ class WatchCommandTest {
                 assertThat(await(watch, "^\\{.*DELETED.*}$"))
                         .isEqualTo("{\"action\":\"DELETED\",\"app\":\"SHOP\",\"id\":\"s-1\"}");
             }
-            CommandRun anonymous = CommandRun.of("watch", "--at", node.url());
-            assertThat(anonymous.code()).isEqualTo(1);
+            CommandRun anonymous = CommandRun.of("watch", "--at", node.url()).expect(1);
             assertThat(anonymous.err()).contains("this registry asks who calls");
         }
     }

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.migration;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.getAllServeEvents;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
@@ -19,8 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands connect to their node directly, even in a JVM with a configured proxy. */
 @Tag("system")
+@WireMockTest
 class CommandsOnTheNetworkTest {
-    private final WireMockServer proxy = new WireMockServer(0);
+    
 
     @ParameterizedTest
     @ValueSource(
@@ -30,13 +34,13 @@ class CommandsOnTheNetworkTest {
                 "diff UNDERSCORED NODE",
                 "raft status --at NODE"
             })
-    void a_command_ignores_the_proxy_of_the_jvm(String arguments, @TempDir Path folder) throws IOException {
+    void a_command_ignores_the_proxy_of_the_jvm(String arguments, @TempDir Path folder, WireMockRuntimeInfo proxy) throws IOException {
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 shop_registry_1\n");
-        proxy.start();
+        
         try (LocalNode node = LocalNode.inRealTime()) {
             List<String> command = new ArrayList<>(List.of(
                     "-Dhttp.proxyHost=127.0.0.1",
-                    "-Dhttp.proxyPort=" + proxy.port(),
+                    "-Dhttp.proxyPort=" + proxy.getHttpPort(),
                     // Java would not use the proxy for loopback addresses without this.
                     "-Dhttp.nonProxyHosts=",
                     "-Djdk.net.hosts.file=" + hosts,
@@ -53,9 +57,7 @@ class CommandsOnTheNetworkTest {
                         .as(process.output())
                         .isZero();
             }
-            assertThat(proxy.getAllServeEvents()).isEmpty();
-        } finally {
-            proxy.stop();
+            assertThat(getAllServeEvents()).isEmpty();
         }
     }
 }

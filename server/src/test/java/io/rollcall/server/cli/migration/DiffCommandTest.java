@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.migration;
 
+import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static io.rollcall.server.cli.migration.Listings.shown;
 import static io.rollcall.server.cli.migration.Listings.up;
@@ -34,8 +35,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Output and exit codes of {@code rollcall diff}. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiffCommandTest {
-    private final LocalNode ours = LocalNode.inRealTime();
-    private final ListingServer theirs = new ListingServer();
+    @AutoClose
+private final LocalNode ours = LocalNode.inRealTime();
+
+@AutoClose
+private final ListingServer theirs = new ListingServer();
 
     /** Events of a watch, one for each second. */
     private final Queue<Runnable> seconds = new ArrayDeque<>();
@@ -49,11 +53,7 @@ class DiffCommandTest {
         ours.register(up("ORDERS", "o-1"));
     }
 
-    @AfterAll
-    void stop() {
-        theirs.close();
-        ours.close();
-    }
+    
 
     @BeforeEach
     void reset() {
@@ -69,8 +69,7 @@ class DiffCommandTest {
     }
 
     private CommandRun diff(String... options) {
-        return CommandRun.of(Stream.concat(Stream.of("diff", ours.url(), theirs.url()), Stream.of(options))
-                .toArray(String[]::new));
+        return CommandRun.of(List.of("diff", ours.url(), theirs.url()), options);
     }
 
     @Test
@@ -106,9 +105,8 @@ class DiffCommandTest {
 
     @Test
     void equal_registries_of_both_kinds_give_exit_code_0() {
-        CommandRun run = diff();
+        CommandRun run = diff().expect(0);
 
-        assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
                 .hasLineCount(3)
                 .contains("first:  " + ours.url() + "/eureka/ has 1 instance of 1 application")
@@ -122,9 +120,8 @@ class DiffCommandTest {
         theirs.lists(Listings.json(
                 shown(up("ORDERS", "o-1").instance().withMetadata(Map.of("colour", "blue"))), up("STOCK", "s-1")));
 
-        CommandRun run = diff();
+        CommandRun run = diff().expect(1);
 
-        assertThat(run.code()).isEqualTo(1);
         assertThat(run.out().lines().skip(2))
                 .containsExactly(
                         "ORDERS/o-1: metadata.colour: none at the first, blue at the second",
@@ -139,7 +136,7 @@ class DiffCommandTest {
         CommandRun run = diff("--json");
 
         assertThat(run.out()).matches("\\p{ASCII}+");
-        assertThat(JsonText.read(run.out()).at("/differences/0/id").textValue()).isEqualTo("für-alle");
+        assertThat(run.json().at("/differences/0/id").textValue()).isEqualTo("für-alle");
     }
 
     @Test
@@ -148,7 +145,7 @@ class DiffCommandTest {
 
         CommandRun run = diff("--json");
 
-        JsonNode json = JsonText.read(run.out());
+        JsonNode json = run.json();
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.out()).hasLineCount(1);
         assertThat(json.at("/equal").booleanValue()).isFalse();
@@ -177,13 +174,7 @@ class DiffCommandTest {
     void an_unreadable_registry_gives_exit_code_2_and_one_line() {
         theirsIsBusy();
 
-        CommandRun run = diff();
-
-        assertThat(run.code()).isEqualTo(2);
-        assertThat(run.out()).isEmpty();
-        assertThat(run.err())
-                .startsWith("rollcall: " + theirs.url() + " cannot answer now")
-                .hasLineCount(1);
+        diff().expectFailure(2, "rollcall: " + theirs.url() + " cannot answer now");
     }
 
     @ParameterizedTest
@@ -197,10 +188,7 @@ class DiffCommandTest {
                 "diff http://127.0.0.1:1 http://127.0.0.1:1 --port 1|--port"
             })
     void an_invalid_argument_gives_exit_code_2_and_one_line(String arguments, String words) {
-        CommandRun run = CommandRun.of(arguments.split(" ", -1));
-
-        assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).startsWith("rollcall: ").hasLineCount(1).contains(words);
+        CommandRun.of(arguments.split(" ", -1)).expectFailure(2, words);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.migration;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.testkit.Ports;
+import org.junit.jupiter.api.BeforeEach;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -32,15 +35,18 @@ class ImportCommandTest {
     private final long now = InstantSource.system().millis();
 
     @AutoClose
-    private final ListingServer old = new ListingServer();
+    private static final ListingServer old = new ListingServer();
 
     @AutoClose
     private final LocalNode node = LocalNode.inRealTime();
 
-    private CommandRun bring(String... options) {
-        return CommandRun.of(
-                Stream.concat(Stream.of("import", "--from", old.url(), "--to", node.url()), Stream.of(options))
-                        .toArray(String[]::new));
+    @BeforeEach
+void forget() {
+old.mock.resetAll();
+}
+
+private CommandRun bring(String... options) {
+return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()), options);
     }
 
     private Instance instance(String app, String id) {
@@ -56,15 +62,13 @@ class ImportCommandTest {
     void all_instances_of_a_real_eureka_server_are_imported_without_a_difference() {
         old.lists(Listings.recorded());
 
-        CommandRun run = bring();
+        CommandRun run = bring().expect(0);
 
-        assertThat(run.code()).as(run.out() + run.err()).isZero();
         assertThat(run.out())
                 .contains("from: " + old.url() + " has 20 instances of 3 applications")
                 .contains("20 instances came over, 0 were there alike, 0 were left, 0 did not come.")
                 .contains("Each lives for one lease now, 90 s, unless its client comes");
-        CommandRun diff = CommandRun.of("diff", old.url(), node.url());
-        assertThat(diff.code()).as(diff.out()).isZero();
+        CommandRun diff = CommandRun.of("diff", old.url(), node.url()).expect(0);
     }
 
     @Test
@@ -77,7 +81,7 @@ class ImportCommandTest {
                 shown(instance, InstanceStatus.OUT_OF_SERVICE),
                 shown(instance("ORDERS", "p").withStatus(InstanceStatus.DOWN)));
 
-        assertThat(bring().code()).isZero();
+        bring().expect(0);
 
         assertThat(held("ORDERS", "o")).isEqualTo(instance);
         LiveInstance live = Objects.requireNonNull(node.find("ORDERS", "o"));
@@ -94,9 +98,8 @@ class ImportCommandTest {
         node.register(shown(old2.withLastDirtyTimestamp(now - 61_000).withMetadata(Map.of("from", "client"))));
         old.lists(shown(old1), shown(old2));
 
-        CommandRun run = bring();
+        CommandRun run = bring().expect(0);
 
-        assertThat(run.code()).isZero();
         assertThat(run.out())
                 .contains("left: ORDERS/newer-there: a newer one is there (by 1000 ms)")
                 .contains("1 instance came over, 0 were there alike, 1 were left, 0 did not come.");
@@ -112,9 +115,8 @@ class ImportCommandTest {
                 shown(same), shown(other.withMetadata(Map.of("colour", "red")).withStatus(InstanceStatus.DOWN)));
         old.lists(shown(same), shown(other));
 
-        CommandRun run = bring();
+        CommandRun run = bring().expect(0);
 
-        assertThat(run.code()).isZero();
         assertThat(run.out())
                 .contains("left: ORDERS/other: one of the same lastDirtyTimestamp is there that differs in"
                         + " [status, metadata.colour]")
@@ -127,10 +129,23 @@ class ImportCommandTest {
         old.lists(shown(instance("ORDERS", "o")), shown(instance("STOCK", "s")));
         bring();
 
-        CommandRun again = bring();
+        CommandRun again = bring().expect(0);
 
-        assertThat(again.code()).isZero();
         assertThat(again.out()).contains("0 instances came over, 2 were there alike");
+    }
+
+    @Test
+    void the_document_lists_what_was_imported() {
+        old.lists(shown(instance("SHOP", "shop-1")));
+
+        JsonNode first = bring("--json").expect(0).json();
+        JsonNode second = bring("--json").expect(0).json();
+
+        assertThat(first.path("imported").toString()).isEqualTo("[{\"app\":\"SHOP\",\"id\":\"shop-1\"}]");
+        assertThat(first.path("notImported")).isEmpty();
+        assertThat(first.path("dryRun").asBoolean(true)).isFalse();
+        assertThat(second.path("imported")).isEmpty();
+        assertThat(second.path("alike").asInt()).isEqualTo(1);
     }
 
     @Test
@@ -140,9 +155,8 @@ class ImportCommandTest {
                 shown(instance("ORDERS", "O").withLease(new LeaseTerms(2, 5))),
                 shown(instance("STOCK", "s").withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE));
 
-        CommandRun run = bring("--dry-run");
+        CommandRun run = bring("--dry-run").expect(0);
 
-        assertThat(run.code()).isZero();
         assertThat(run.out())
                 .contains("  ORDERS/o  UP  o.example:8080  lease 90 s")
                 .contains("  STOCK/s  OUT_OF_SERVICE (override OUT_OF_SERVICE)  s.example:8080  lease 90 s")
@@ -157,9 +171,8 @@ class ImportCommandTest {
     void a_dry_run_without_a_target_reads_only_the_source() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run");
+        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run").expect(0);
 
-        assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
     }
 
@@ -195,9 +208,8 @@ class ImportCommandTest {
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));
 
-            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url());
+            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url()).expect(2);
 
-            assertThat(run.code()).isEqualTo(2);
             assertThat(run.err())
                     .contains("rollcall: " + small.url() + "/ cannot answer now (503)")
                     .containsPattern("\\d+ of 50 were imported")
@@ -235,9 +247,8 @@ class ImportCommandTest {
         old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(401)));
 
         CommandRun run = CommandRun.withoutPauses(
-                "import", "--from", old.url("/source/"), "--to", "http://anna:geheim@127.0.0.1:" + old.mock.port());
+                "import", "--from", old.url("/source/"), "--to", "http://anna:geheim@127.0.0.1:" + old.mock.port()).expect(2);
 
-        assertThat(run.code()).isEqualTo(2);
         assertThat(run.err())
                 .contains("does not take this name and password (401)", "0 of 1 were imported")
                 .doesNotContain("geheim");
@@ -248,27 +259,19 @@ class ImportCommandTest {
     void an_unreachable_registry_gives_exit_code_2_and_one_line() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun from = CommandRun.withoutPauses("import", "--from", "http://127.0.0.1:1/", "--to", node.url());
-        CommandRun to = CommandRun.withoutPauses("import", "--from", old.url(), "--to", "http://127.0.0.1:1/");
-        CommandRun none = CommandRun.withoutPauses("import");
+        String closed = "http://127.0.0.1:" + Ports.free() + "/";
 
-        for (CommandRun run : List.of(from, to)) {
-            assertThat(run.code()).isEqualTo(2);
-            assertThat(run.err())
-                    .contains("cannot connect to http://127.0.0.1:1/")
-                    .hasLineCount(1);
-        }
-        assertThat(none.code()).isEqualTo(2);
-        assertThat(none.err()).contains("--from").hasLineCount(1);
+CommandRun.withoutPauses("import", "--from", closed, "--to", node.url()).expectFailure(2, "cannot connect to " + closed);
+CommandRun.withoutPauses("import", "--from", old.url(), "--to", closed).expectFailure(2, "cannot connect to " + closed);
+CommandRun.withoutPauses("import").expectFailure(2, "--from");
     }
 
     @Test
     void names_that_need_url_encoding_are_imported() {
         old.lists(shown(instance("MY APP+Ü", "host:8080:x y%2Fz")), shown(instance("A?B#C", "ü")));
 
-        CommandRun run = bring();
+        CommandRun run = bring().expect(0);
 
-        assertThat(run.code()).as(run.out() + run.err()).isZero();
         assertThat(node.find("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
         assertThat(node.find("A?B#C", "ü")).isNotNull();
     }

@@ -27,6 +27,12 @@ class InstanceWarningsTest {
                 .toList();
     }
 
+    private static String only(RegisteredInstance... instances) {
+        List<String> warnings = of(instances);
+        assertThat(warnings).hasSize(1);
+        return warnings.get(0);
+    }
+
     private static RegisteredInstance at(String host, String address) {
         return shown(
                 Instance.of("ORDERS", "o", host, address, new Port(80, true)).withLastDirtyTimestamp(NOW));
@@ -44,25 +50,19 @@ class InstanceWarningsTest {
 
     @Test
     void an_id_in_two_applications_gives_a_warning() {
-        assertThat(of(up("ORDERS", "host:8080"), up("STOCK", "host:8080")))
-                .singleElement()
-                .asString()
+        assertThat(only(up("ORDERS", "host:8080"), up("STOCK", "host:8080")))
                 .startsWith("STOCK/host:8080: application ORDERS has the same id");
     }
 
     @Test
     void ids_that_differ_only_in_case_give_a_warning() {
-        assertThat(of(up("ORDERS", "Host:8080"), up("ORDERS", "host:8080"), up("STOCK", "HOST:8080")))
-                .singleElement()
-                .asString()
+        assertThat(only(up("ORDERS", "Host:8080"), up("ORDERS", "host:8080"), up("STOCK", "HOST:8080")))
                 .startsWith("ORDERS/host:8080: its id differs only in upper and lower case from Host:8080");
     }
 
     @Test
     void an_instance_that_is_listed_twice_gives_one_warning() {
-        assertThat(of(up("ORDERS", "o"), up("ORDERS", "o")))
-                .singleElement()
-                .asString()
+        assertThat(only(up("ORDERS", "o"), up("ORDERS", "o")))
                 .contains("listed twice");
     }
 
@@ -76,7 +76,7 @@ class InstanceWarningsTest {
         "shop.example,::1"
     })
     void a_loopback_host_gives_a_warning(String host, String address) {
-        assertThat(of(at(host, address))).singleElement().asString().contains("each caller's own machine");
+        assertThat(only(at(host, address))).contains("each caller's own machine");
     }
 
     @ParameterizedTest
@@ -87,10 +87,10 @@ class InstanceWarningsTest {
 
     @Test
     void very_short_and_long_leases_and_slow_renewals_give_warnings() {
-        assertThat(of(leased(3, 9))).singleElement().asString().contains("its lease is 9 s");
+        assertThat(only(leased(3, 9))).contains("its lease is 9 s");
         assertThat(of(leased(3, 10))).isEmpty();
-        assertThat(of(leased(30, 86_401))).singleElement().asString().contains("lease.longest");
-        assertThat(of(leased(30, 29))).singleElement().asString().contains("lease.eureka-double");
+        assertThat(only(leased(30, 86_401))).contains("lease.longest");
+        assertThat(only(leased(30, 29))).contains("lease.eureka-double");
         assertThat(of(leased(30, 30))).isEmpty();
     }
 
@@ -99,9 +99,7 @@ class InstanceWarningsTest {
         Registration silent = new Registration(
                 InstanceStatus.UNKNOWN, NOW - 900_000, NOW - 300_000, 0, 0, NOW, ActionType.ADDED, false);
 
-        assertThat(of(new RegisteredInstance(up("ORDERS", "o").instance(), silent)))
-                .singleElement()
-                .asString()
+        assertThat(only(new RegisteredInstance(up("ORDERS", "o").instance(), silent)))
                 .contains("has not renewed its lease of 90 s for 300 s");
     }
 
@@ -110,13 +108,9 @@ class InstanceWarningsTest {
         Instance instance = up("ORDERS", "o").instance();
 
         assertThat(of(shown(instance.withLastDirtyTimestamp(NOW + 1_000)))).isEmpty();
-        assertThat(of(shown(instance.withLastDirtyTimestamp(NOW + 20_000))))
-                .singleElement()
-                .asString()
+        assertThat(only(shown(instance.withLastDirtyTimestamp(NOW + 20_000))))
                 .contains("20 s ahead", "compare the clocks");
-        assertThat(of(shown(instance.withLastDirtyTimestamp(NOW + 3_600_000))))
-                .singleElement()
-                .asString()
+        assertThat(only(shown(instance.withLastDirtyTimestamp(NOW + 3_600_000))))
                 .contains("3600 s ahead", "clock.max-skew");
     }
 

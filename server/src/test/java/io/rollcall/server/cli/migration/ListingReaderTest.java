@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.testkit.Ports;
+import org.junit.jupiter.api.BeforeEach;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -33,9 +35,14 @@ class ListingReaderTest {
     private static final String LISTING = Listings.json(up("ORDERS", "o-1"), up("STOCK", "s-1"));
 
     @AutoClose
-    private final ListingServer server = new ListingServer();
+    private static final ListingServer server = new ListingServer();
 
-    private void answers(ResponseDefinitionBuilder answer) {
+    @BeforeEach
+void forget() {
+server.mock.resetAll();
+}
+
+private void answers(ResponseDefinitionBuilder answer) {
         server.mock.stubFor(any(anyUrl()).willReturn(answer));
     }
 
@@ -203,10 +210,9 @@ class ListingReaderTest {
 
     @Test
     void a_refused_connection_is_reported() {
-        int port = server.mock.port();
-        server.mock.stop();
+        
 
-        assertThatThrownBy(() -> read("http://127.0.0.1:" + port))
+        assertThatThrownBy(() -> read("http://127.0.0.1:" + Ports.free()))
                 .hasMessageContainingAll("cannot connect", "does it run");
         assertThatThrownBy(() -> read("http://no-such-host.invalid:8761")).hasMessageContaining("is its name right?");
     }

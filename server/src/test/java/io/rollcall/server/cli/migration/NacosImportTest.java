@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.migration;
 
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -37,17 +39,11 @@ class NacosImportTest {
             "{'ip':'10.0.0.1','port':80,'weight':2.0,'clusterName':'DEFAULT','metadata':{'v':'7'}}";
     private static final String DATABASE = "{'ip':'10.0.0.2','port':5432,'ephemeral':false,'clusterName':'east'}";
 
-    private static final WireMockServer nacos = new WireMockServer(0);
+    
+@AutoClose
+private static final ListingServer server = new ListingServer();
 
-    @BeforeAll
-    static void start() {
-        nacos.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        nacos.stop();
-    }
+private static final WireMockServer nacos = server.mock;
 
     @BeforeEach
     void forget() {
@@ -56,7 +52,7 @@ class NacosImportTest {
     }
 
     private static String url() {
-        return nacos.baseUrl() + "/nacos";
+        return server.url("/nacos");
     }
 
     private static void answers(String path, String json, String... query) {
@@ -77,17 +73,16 @@ class NacosImportTest {
     }
 
     private static CommandRun dryRun(String url, String... more) {
-        return CommandRun.of(Stream.concat(Stream.of("import", "--dry-run", "--from", url), Stream.of(more))
-                .toArray(String[]::new));
+        return CommandRun.of(List.of("import", "--dry-run", "--from", url), more);
     }
 
     @Test
-    void all_pages_and_groups_are_imported_in_their_mode_and_then_compare_as_equal(@TempDir Path data) {
+    void all_pages_and_groups_are_imported_in_their_mode_and_then_compare_as_equal() {
         answers(CATALOG, "{'count':2,'serviceList':[{'name':'Shop','groupName':'DEFAULT_GROUP'}]}", "pageNo", "1");
         answers(CATALOG, "{'count':2,'serviceList':[{'name':'db','groupName':'PAY'}]}", "pageNo", "2");
         hosts("DEFAULT_GROUP@@Shop", WEB);
         hosts("PAY@@db", DATABASE);
-        try (LocalNode node = LocalNode.inRealTime("data-dir=" + data)) {
+        try (LocalNode node = new LocalNode()) {
             CommandRun before = CommandRun.of("diff", url(), node.url());
             CommandRun run = CommandRun.of("import", "--from", url(), "--to", node.url());
             CommandRun again = CommandRun.of("import", "--from", url(), "--to", node.url());
@@ -111,10 +106,9 @@ class NacosImportTest {
     @Test
     void an_address_that_a_eureka_client_has_registered_is_the_same_instance() {
         hasShop(WEB);
-        try (LocalNode node = LocalNode.inRealTime()) {
-            node.register(
-                    Instances.registered(Instance.of("SHOP", "shop-1", "shop.example", "10.0.0.1", new Port(80, true))
-                            .withMetadata(Map.of("v", "8", "nacos.weight", "2"))));
+        try (LocalNode node = new LocalNode()) {
+            node.register(Instance.of("SHOP", "shop-1", "shop.example", "10.0.0.1", new Port(80, true))
+                            .withMetadata(Map.of("v", "8", "nacos.weight", "2")));
 
             assertThat(CommandRun.of("import", "--from", url(), "--to", node.url())
                             .out())
@@ -182,9 +176,8 @@ class NacosImportTest {
     void a_server_that_cannot_be_read_ends_the_command_with_one_line(String user, int status, String message) {
         nacos.stubFor(any(anyUrl()).willReturn(status(status).withBody("<html>")));
 
-        CommandRun run = dryRun(url().replace("//", "//" + user));
+        CommandRun run = dryRun(url().replace("//", "//" + user)).expect(2);
 
-        assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).hasLineCount(1).contains(message).doesNotContain("secret");
     }
 
@@ -192,9 +185,8 @@ class NacosImportTest {
     void an_instance_that_cannot_be_imported_or_would_stay_down_is_named() {
         hasShop(WEB, "{'ip':'10.0.0.3','port':70000}", "{'ip':'10.0.0.4','port':1,'ephemeral':false,'healthy':false}");
 
-        CommandRun run = dryRun(url());
+        CommandRun run = dryRun(url()).expect(1);
 
-        assertThat(run.code()).isEqualTo(1);
         assertThat(run.out())
                 .contains(
                         "cannot be read: DEFAULT_GROUP@@Shop/10.0.0.3:70000: port 70000 is out of range",
@@ -205,7 +197,7 @@ class NacosImportTest {
     @Test
     void nacos_is_no_target_and_other_registries_have_no_groups() {
         assertThat(dryRun(url(), "--to", url()).err()).contains("does not write to a Nacos server");
-        assertThat(dryRun(nacos.baseUrl(), "--group", "PAY").err()).contains("--group goes with a Nacos server only");
+        assertThat(dryRun(server.url(""), "--group", "PAY").err()).contains("--group goes with a Nacos server only");
         assertThat(nacos.getAllServeEvents()).isEmpty();
     }
 }

@@ -1,5 +1,14 @@
 package io.rollcall.server.cli.remote;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
@@ -23,104 +32,105 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the options that all commands share, with the command {@code ls}. */
+/** Tests the options that all commands share, mostly with the command {@code ls}. */
 class NodeClientTest {
-    private static CommandRun ask(ResponseDefinitionBuilder answer, String more) {
-        WireMockServer mock = new WireMockServer(0);
-        mock.start();
-        try {
-            mock.stubFor(get(anyUrl()).willReturn(answer));
-            return CommandRun.of("ls", "--at", mock.baseUrl() + more);
-        } finally {
-            mock.stop();
-        }
+    private static final String BASIC = "Basic b3BzOmdlaGVpbQ==";
+
+    @AutoClose("stop")
+    private static WireMockServer mock;
+
+    private static String trusted;
+    private static String credentialsFile;
+    private static String tlsAddress;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws IOException {
+        TestAuthority authority = TestAuthority.create(folder, "authority");
+        mock = TlsMock.start(authority.issue("node"));
+        trusted = authority.certificate().toString();
+        credentialsFile = Files.writeString(folder.resolve("a$$b${user.name}"), "ops:geheim\r\n").toString();
+        tlsAddress = "127.0.0.1:" + mock.httpsPort();
     }
 
-    private static void assertFailed(CommandRun run, int code, String... words) {
-        assertThat(run.err()).startsWith("rollcall: ").hasLineCount(1).contains(words);
-        assertThat(run.code()).isEqualTo(code);
-        assertThat(run.out()).isEmpty();
+    @BeforeEach
+    void answerOnlyWithCredentials() {
+        mock.resetAll();
+        mock.stubFor(get(anyUrl()).withHeader("Authorization", equalTo(BASIC)).willReturn(okJson("{\"state\":\"RUNNING\"}")));
+    }
+
+    private static CommandRun ask(ResponseDefinitionBuilder answer, String more) {
+        mock.stubFor(get(anyUrl()).willReturn(answer));
+        return CommandRun.of("ls", "--at", "http://127.0.0.1:" + mock.port() + more);
     }
 
     @Test
     void the_next_node_is_asked_if_one_does_not_run_or_is_not_ready() {
         String closed = "http://127.0.0.1:" + Ports.free();
-        try (LocalNode node = LocalNode.inRealTime()) {
-            assertThat(CommandRun.of("ls", "--at", closed + ", " + node.url()).code())
-                    .isZero();
-            assertThat(ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url())
-                            .code())
-                    .isZero();
+        try (LocalNode node = new LocalNode()) {
+            CommandRun.of("ls", "--at", closed + ", " + node.url()).expect(0);
+            ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url()).expect(0);
         }
-        assertFailed(CommandRun.of("ls", "--at", closed), 2, "cannot connect to " + closed, "does it run");
+        CommandRun.of("ls", "--at", closed).expectFailure( 2, "cannot connect to " + closed, "does it run");
     }
 
     @Test
     void an_answer_that_is_not_of_a_rollcall_node_says_nothing_about_a_name() {
-        assertFailed(ask(ok("<html>"), ""), 2, "no JSON: is it a Rollcall node, and its URL right?");
-        assertFailed(ask(jsonResponse("{\"error\":\"Not Found\"}", 404), ""), 2, "404: is it a Rollcall node");
-        assertFailed(ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), ""), 2, "cannot answer now: it?starts");
+        ask(ok("<html>"), "").expectFailure( 2, "no JSON: is it a Rollcall node, and its URL right?");
+        ask(jsonResponse("{\"error\":\"Not Found\"}", 404), "").expectFailure( 2, "404: is it a Rollcall node");
+        ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), "").expectFailure( 2, "cannot answer now: it?starts");
     }
 
     @Test
     void a_url_may_lack_its_scheme_and_must_not_have_another_path() {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            assertThat(CommandRun.of("ls", "--at", "127.0.0.1:" + node.port()).code())
-                    .isZero();
-            assertFailed(CommandRun.of("ls", "--at", node.url() + "/registry"), 2, "404: is it", "its URL right?");
+        try (LocalNode node = new LocalNode()) {
+            CommandRun.of("ls", "--at", "127.0.0.1:" + node.port()).expect(0);
+            CommandRun.of("ls", "--at", node.url() + "/registry").expectFailure( 2, "404: is it", "its URL right?");
         }
     }
 
     @Test
-    void credentials_are_not_sent_in_plain_text_to_a_url_without_a_scheme(@TempDir Path folder) throws Exception {
-        TestAuthority authority = TestAuthority.create(folder, "authority");
-        Path credentials = Files.writeString(folder.resolve("credentials"), "ops:secret");
-        WireMockServer node = TlsMock.start(authority.issue("node"));
-        node.stubFor(get(anyUrl()).willReturn(okJson("{}")));
-
-        CommandRun run = CommandRun.of(
-                "ls",
-                "--at",
-                "127.0.0.1:" + node.httpsPort(),
-                "--credentials-file",
-                credentials.toString(),
-                "--trusted-file",
-                authority.certificate().toString());
-        node.stop();
-
-        assertThat(run.code()).as(run.err()).isZero();
+    void credentials_are_not_sent_in_plain_text_to_a_url_without_a_scheme() {
+        CommandRun.of("ls", "--at", tlsAddress, "--credentials-file", credentialsFile, "--trusted-file", trusted).expect(0);
     }
 
     @Test
-    void variables_name_the_node_and_its_files_and_an_option_overrides_them(@TempDir Path folder) throws Exception {
-        TestAuthority authority = TestAuthority.create(folder, "authority");
-        Path credentials = Files.writeString(folder.resolve("a$$b${user.name}"), "ops:secret");
-        WireMockServer node = TlsMock.start(authority.issue("node"));
-        node.stubFor(get(anyUrl()).withBasicAuth("ops", "secret").willReturn(okJson("{}")));
+    void a_node_with_tls_is_asked_with_the_credentials_of_the_url_or_a_file() {
+        List<String> status = List.of("raft", "status", "--at");
+        String login = "https://ops:geheim@" + tlsAddress;
+
+        CommandRun byUrl = CommandRun.of(status, login, "--trusted-file", trusted);
+        CommandRun byFile = CommandRun.of(status, "https://" + tlsAddress, "--trusted-file", trusted, "--credentials-file", credentialsFile);
+        CommandRun untrusting = CommandRun.of(status, login);
+
+        assertThat(byUrl.out()).contains("RUNNING");
+        assertThat(byFile.out()).contains("RUNNING");
+        assertThat(untrusting.err())
+                .contains("https://***@" + tlsAddress, "no CA that is trusted here", "--trusted-file")
+                .doesNotContain("geheim");
+        mock.verify(2, getRequestedFor(urlEqualTo("/api/v1/raft")).withHeader("Authorization", equalTo(BASIC)));
+    }
+
+    @Test
+    void variables_name_the_node_and_its_files_and_an_option_overrides_them() {
         Map<String, String> variables = Map.of(
-                "ROLLCALL_AT", "127.0.0.1:" + node.httpsPort(),
-                "ROLLCALL_CREDENTIALS_FILE", credentials.toString(),
-                "ROLLCALL_TRUSTED_FILE", authority.certificate().toString());
+                "ROLLCALL_AT", tlsAddress,
+                "ROLLCALL_CREDENTIALS_FILE", credentialsFile,
+                "ROLLCALL_TRUSTED_FILE", trusted);
         String closed = "https://127.0.0.1:" + Ports.free();
 
-        CommandRun list = CommandRun.of(variables, "ls");
-        CommandRun below = CommandRun.of(variables, "raft", "snapshot", "--at", closed);
-        CommandRun status = CommandRun.of(variables, "raft", "status");
-        node.stop();
-
-        assertThat(list.code()).as(list.err()).isZero();
-        assertThat(status.code()).as(status.err()).isZero();
-        assertFailed(below, 2, "cannot connect to " + closed.replace("//", "//***@"));
+        CommandRun.of(variables, "ls").expect(0);
+        CommandRun.of(variables, "raft", "status").expect(0);
+        CommandRun.of(variables, "raft", "snapshot", "--at", closed).expectFailure(2, "cannot connect to " + closed.replace("//", "//***@"));
     }
 
     @Test
     void a_message_names_the_variable_that_is_wrong_and_an_empty_one_is_not_set() {
         for (String name : List.of("ROLLCALL_AT", "ROLLCALL_TRUSTED_FILE", "ROLLCALL_CREDENTIALS_FILE")) {
-            assertFailed(CommandRun.of(Map.of(name, ","), "ls"), 2, name);
+            CommandRun.of(Map.of(name, ","), "ls").expectFailure( 2, name);
         }
-        try (LocalNode node = LocalNode.inRealTime()) {
+        try (LocalNode node = new LocalNode()) {
             Map<String, String> variables = Map.of("ROLLCALL_AT", node.url(), "ROLLCALL_TRUSTED_FILE", "");
-            assertThat(CommandRun.of(variables, "ls").code()).isZero();
+            CommandRun.of(variables, "ls").expect(0);
         }
     }
 
@@ -129,12 +139,12 @@ class NodeClientTest {
             throws Exception {
         AccessList access = new AccessList(folder).add("ops", "admin");
         Path file = Files.writeString(folder.resolve("credentials"), "ops:" + AccessList.secret("ops"));
-        try (LocalNode own = LocalNode.inRealTime("access.file=" + access.path());
-                LocalNode foreign = LocalNode.inRealTime("access.file=" + access.path())) {
+        try (LocalNode own = new LocalNode("access.file=" + access.path());
+                LocalNode foreign = new LocalNode("access.file=" + access.path())) {
             Map<String, String> variables =
                     Map.of("ROLLCALL_AT", own.url(), "ROLLCALL_CREDENTIALS_FILE", file.toString());
             String login = foreign.url().replace("//", "//ops:" + AccessList.secret("ops") + "@");
-            foreign.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            foreign.register(Instances.up("SHOP", "s-1"));
 
             assertThat(CommandRun.of(variables, "import", "--from", foreign.url())
                             .err())
@@ -142,19 +152,17 @@ class NodeClientTest {
             assertThat(CommandRun.of(variables, "diff", own.url(), foreign.url())
                             .err())
                     .contains(foreign.url(), "401");
-            assertThat(CommandRun.of(variables, "import", "--from", login).code())
-                    .isZero();
-            assertThat(CommandRun.of(variables, "diff", own.serviceUrl(), login).code())
-                    .isZero();
+            CommandRun.of(variables, "import", "--from", login).expect(0);
+            CommandRun.of(variables, "diff", own.serviceUrl(), login).expect(0);
             assertThat(own.find("SHOP", "s-1")).isNotNull();
         }
     }
 
     @Test
     void the_words_of_other_tools_do_what_people_mean() {
-        try (LocalNode node = LocalNode.inRealTime()) {
+        try (LocalNode node = new LocalNode()) {
             Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
-            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            node.register(Instances.up("SHOP", "s-1"));
 
             assertThat(CommandRun.of(at, "list")).isEqualTo(CommandRun.of(at, "ls"));
             assertThat(CommandRun.of(at, "status").out()).contains("No problem is known.");
@@ -165,10 +173,21 @@ class NodeClientTest {
         assertThat(CommandRun.of("version")).isEqualTo(CommandRun.of("--version"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "http://no_such_host.invalid:8761|the host of --at, no_such_host.invalid, is not known",
+                "no url|the URL of --at cannot be read (Illegal character in authority)"
+            })
+    void an_unusable_address_is_named(String at, String message) {
+        CommandRun.of("raft", "status", "--at", at).expectFailure(2, message);
+    }
+
     @Test
     void a_list_without_a_node_is_refused() {
-        assertFailed(CommandRun.of("ls", "--at", " , "), 2, "--at names no node", "http://127.0.0.1:8761");
-        assertFailed(CommandRun.of("ls", "--at", "ops:secret@localhost:8761"), 2, "--at", "http://");
+        CommandRun.of("ls", "--at", " , ").expectFailure( 2, "--at names no node", "http://127.0.0.1:8761");
+        CommandRun.of("ls", "--at", "ops:secret@localhost:8761").expectFailure( 2, "--at", "http://");
     }
 
     @Test
@@ -176,17 +195,13 @@ class NodeClientTest {
         AccessList access = new AccessList(folder).add("ops", "operate");
         String credentials = "ops:" + AccessList.secret("ops");
         Path file = Files.writeString(folder.resolve("credentials"), credentials + "\n");
-        try (LocalNode node = LocalNode.inRealTime("access.file=" + access.path())) {
+        try (LocalNode node = new LocalNode("access.file=" + access.path())) {
             String url = node.url();
 
-            assertThat(CommandRun.of("ls", "--at", url, "--credentials-file", file.toString())
-                            .code())
-                    .isZero();
-            assertThat(CommandRun.of("ls", "--at", url.replace("//", "//" + credentials + "@"))
-                            .code())
-                    .isZero();
-            assertFailed(CommandRun.of("ls", "--at", url), 1, "this registry asks who calls", "--credentials-file");
-            assertFailed(CommandRun.of("ls", "--at", url.replace("//", "//ops:no@")), 1, "not known here");
+            CommandRun.of("ls", "--at", url, "--credentials-file", file.toString()).expect(0);
+            CommandRun.of("ls", "--at", url.replace("//", "//" + credentials + "@")).expect(0);
+            CommandRun.of("ls", "--at", url).expectFailure( 1, "this registry asks who calls", "--credentials-file");
+            CommandRun.of("ls", "--at", url.replace("//", "//ops:no@")).expectFailure( 1, "not known here");
         }
     }
 }

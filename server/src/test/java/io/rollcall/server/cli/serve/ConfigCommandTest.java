@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 
 class ConfigCommandTest {
     @Test
-    void json_has_every_setting_with_its_source_and_no_password() throws IOException {
-        CommandRun run = CommandRun.of("config", "--json", "--eureka-peers", "http://u:secret@eureka:8761/eureka/");
+    void json_has_every_setting_with_its_source_and_no_password() {
+        CommandRun run = CommandRun.of("config", "--json", "--eureka-peers", "http://u:secret@eureka:8761/eureka/").expect(0);
 
-        assertThat(run.code()).as(run.err()).isZero();
-        JsonNode settings = new ObjectMapper().readTree(run.out());
+        JsonNode settings = run.json();
         assertThat(settings).hasSize(Features.KEYS.all().size());
         assertThat(settings.at("/eureka-peers/value").asText()).isEqualTo("http://***@eureka:8761/eureka/");
         assertThat(settings.at("/eureka-peers/source").asText()).isEqualTo("flag --eureka-peers");

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.setup;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
@@ -34,10 +35,7 @@ class AccessCommandTest {
     }
 
     private CommandRun access(String... arguments) {
-        List<String> all = new ArrayList<>(List.of("access"));
-        all.addAll(List.of(arguments));
-        all.addAll(List.of("--file", file().toString()));
-        return CommandRun.of(all.toArray(String[]::new));
+        return CommandRun.of(Stream.concat(Stream.of("access"), Stream.of(arguments)).toList(), "--file", file().toString());
     }
 
     private List<Secret> secrets() {
@@ -52,9 +50,8 @@ class AccessCommandTest {
         Files.writeString(file(), before);
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-r-----"));
 
-        CommandRun added = access("add", "orders", "register=ORDERS*");
+        CommandRun added = access("add", "orders", "register=ORDERS*").expect(0);
 
-        assertThat(added.code()).as(added.err()).isZero();
         assertThat(added.out().strip()).matches("[\\w-]{43}");
         assertThat(Files.readString(file()))
                 .startsWith(before)
@@ -76,11 +73,11 @@ class AccessCommandTest {
         assertThat(access("list", "--json").out().replaceAll("\\s", ""))
                 .startsWith("[{\"name\":\"orders\",\"role\":\"register=ORDERS*\",\"kind\":\"secret\"},");
 
-        assertThat(access("remove", "orders", "--old").code()).isZero();
+        access("remove", "orders", "--old").expect(0);
 
         assertThat(secrets()).noneMatch(secret -> secret.matches(first)).anyMatch(secret -> secret.matches(second));
-        assertThat(access("remove", "orders").code()).isZero();
-        assertThat(access("remove", "orders").code()).isEqualTo(1);
+        access("remove", "orders").expect(0);
+        access("remove", "orders").expect(1);
         assertThat(access("list").out()).hasLineCount(1).startsWith("ops");
     }
 
@@ -126,11 +123,8 @@ class AccessCommandTest {
 
     @Test
     void a_path_that_cannot_exist_is_an_error_of_one_line() {
-        CommandRun run = CommandRun.of("access", "list", "--file", "a\0b");
-
-        assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).hasLineCount(1).startsWith("rollcall: ").contains("a\0b");
-    }
+        CommandRun.of("access", "list", "--file", "a\0b").expectFailure(2, "a\0b");
+}
 
     @ParameterizedTest
     @CsvSource(
@@ -143,10 +137,8 @@ class AccessCommandTest {
     void a_wrong_command_changes_nothing(String arguments, String message) throws IOException {
         Files.writeString(file(), "# nobody yet\n");
 
-        CommandRun refused = access(arguments.split(" ", -1));
+        access(arguments.split(" ", -1)).expectFailure(2, message);
 
-        assertThat(refused.code()).isEqualTo(2);
-        assertThat(refused.err()).hasLineCount(1).contains(message);
         assertThat(file()).hasContent("# nobody yet\n");
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.setup;
 
+import io.rollcall.server.cli.CommandProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,14 +48,11 @@ class InitCommandTest {
     @BeforeAll
     static void createCluster(@TempDir Path shared) {
         cluster = shared.resolve("secured");
-        run = init(cluster, "a=Registry-1.Example.org.,10.0.0.5", "b=[2001:db8::6]:9000", "c=10.0.0.7");
-        assertThat(run.code()).as(run.err()).isZero();
+        run = init(cluster, "a=Registry-1.Example.org.,10.0.0.5", "b=[2001:db8::6]:9000", "c=10.0.0.7").expect(0);
     }
 
     private static CommandRun init(Path folder, String... arguments) {
-        List<String> all = new ArrayList<>(List.of("init", "--folder", folder.toString()));
-        all.addAll(List.of(arguments));
-        return CommandRun.of(all.toArray(String[]::new));
+        return CommandRun.of(List.of("init", "--folder", folder.toString()), arguments);
     }
 
     private static X509Certificate certificate(Path file) throws IOException, GeneralSecurityException {
@@ -132,21 +130,18 @@ class InitCommandTest {
     void nothing_is_overwritten() throws IOException {
         Path taken = Files.createDirectory(folder.resolve("secured"));
 
-        CommandRun second = init(taken, "a=10.0.0.5");
+        init(taken, "a=10.0.0.5").expectFailure(2, taken + " exists already");
 
-        assertThat(second.code()).isEqualTo(2);
-        assertThat(second.err()).hasLineCount(1).contains(taken + " exists already");
         assertThat(in(folder)).containsExactly(folder, taken);
     }
 
     @Test
     void renewed_certificates_have_new_keys_and_the_same_authority() throws Exception {
         Path own = folder.resolve("secured");
-        assertThat(init(own, "a=10.0.0.5").code()).isZero();
+        init(own, "a=10.0.0.5").expect(0);
 
-        CommandRun renewed = init(own, "--renew", "a=10.0.0.9");
+        CommandRun renewed = init(own, "--renew", "a=10.0.0.9").expect(0);
 
-        assertThat(renewed.code()).as(renewed.err()).isZero();
         Path certificate = in(own).stream()
                 .filter(file -> file.toString().matches(".*/renewed-[0-9-]+/a/certificate.pem"))
                 .findFirst()
@@ -174,9 +169,8 @@ class InitCommandTest {
     void a_new_node_gets_a_complete_folder_and_the_others_stay_as_they_are(String option) throws Exception {
         Path own = copyOfCluster();
 
-        CommandRun added = init(own, option, "d=[2001:db8::8]");
+        CommandRun added = init(own, option, "d=[2001:db8::8]").expect(0);
 
-        assertThat(added.code()).as(added.err()).isZero();
         assertThat(in(own.resolve("d"))).hasSameSizeAs(in(own.resolve("a")));
         assertThat(own.resolve("d/cluster-secret")).hasSameTextualContentAs(own.resolve("a/cluster-secret"));
         assertThat(own.resolve("d/access")).hasSameTextualContentAs(own.resolve("a/access"));
@@ -283,10 +277,8 @@ class InitCommandTest {
                 "a=127.0.0.1 b=10.0.0.5|cannot reach each other"
             })
     void wrong_nodes_are_refused_before_anything_is_written(String nodes, String message) throws IOException {
-        CommandRun refused = init(folder.resolve("secured"), nodes.split(" ", -1));
+        init(folder.resolve("secured"), nodes.split(" ", -1)).expectFailure(2, message);
 
-        assertThat(refused.code()).isEqualTo(2);
-        assertThat(refused.err()).hasLineCount(1).contains(message);
         assertThat(in(folder)).containsExactly(folder);
     }
 
@@ -315,14 +307,7 @@ class InitCommandTest {
 
     @Test
     void a_run_that_is_stopped_leaves_nothing() throws IOException {
-        try (TestProcess process = TestProcess.java(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.rollcall.server.Main",
-                "init",
-                "--folder",
-                folder.resolve("secured").toString(),
-                "a=10.0.0.5"))) {
+        try (TestProcess process = CommandProcess.start("init", "--folder", folder.resolve("secured").toString(), "a=10.0.0.5")) {
             Eventually.until("the first key", () -> in(folder).size() > 2);
             process.signal("TERM");
             process.awaitEnd(Duration.ofSeconds(30));

@@ -41,7 +41,7 @@ class WhyCommandTest {
     @Test
     void an_override_and_a_cancel_are_explained_with_the_next_step() {
         try (LocalNode node = LocalNode.inRealTime("name=a")) {
-            node.register(Instances.registered(Instances.up("SHOP", "Bob's")));
+            node.register(Instances.up("SHOP", "Bob's"));
             CommandRun.of("override", "shop", "Bob's", "out-of-service", "--at", node.url());
             CommandRun run = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
             CommandRun.of("cancel", "shop", "Bob's", "--at", node.url());
@@ -69,8 +69,8 @@ class WhyCommandTest {
     void an_application_is_explained_by_the_instances_that_came_and_went() {
         try (LocalNode node = LocalNode.inRealTime("name=a")) {
             Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
-            node.register(Instances.registered(Instances.up("SHOP", "s-1")));
-            node.register(Instances.registered(Instances.up("SHOP", "s-2")));
+            node.register(Instances.up("SHOP", "s-1"));
+            node.register(Instances.up("SHOP", "s-2"));
             CommandRun.of(at, "override", "shop", "s-1", "down");
             CommandRun.of(at, "cancel", "shop", "s-2");
 
@@ -91,23 +91,23 @@ class WhyCommandTest {
                             "All about one instance: rollcall why SHOP ID");
             assertThat(mistyped.out()).contains("did you mean SHOP?");
             assertThat(gone.code()).isEqualTo(1);
-            assertThat(JsonText.read(gone.out()).path("events").findValuesAsText("id"))
+            assertThat(gone.json().path("events").findValuesAsText("id"))
                     .containsExactly("s-1", "s-2", "s-2", "s-1");
         }
     }
 
     @Test
-    void every_node_is_asked_and_one_that_knows_the_instance_suffices() throws IOException {
+    void every_node_is_asked_and_one_that_knows_the_instance_suffices() {
         String closed = "http://127.0.0.1:" + Ports.free();
         try (LocalNode a = LocalNode.inRealTime("name=a");
                 LocalNode b = LocalNode.inRealTime("name=b")) {
-            b.register(Instances.registered(Instances.up("SHOP", "s-1").withStatus(InstanceStatus.DOWN)));
+            b.register(Instances.up("SHOP", "s-1").withStatus(InstanceStatus.DOWN));
             String all = String.join(",", closed, a.url(), b.url());
 
             CommandRun run = CommandRun.of("why", "SHOP", "s-1", "--json", "--at", all);
             CommandRun missing = CommandRun.of("why", "SHOP", "s-2", "--at", b.url());
 
-            JsonNode answer = new ObjectMapper().readTree(run.out());
+            JsonNode answer = run.json();
             assertThat(run.code()).isZero();
             assertThat(answer.path("cause").asText())
                     .startsWith("is missing at node a.")

@@ -171,7 +171,7 @@ class MetricsTest {
         int port = Ports.free();
         try (LocalNode a = LocalNode.inRealTime("name=a", secret, "peers=http://127.0.0.1:" + port);
                 LocalNode b = LocalNode.inRealTime("name=b", secret, "port=" + port, "peers=" + a.url())) {
-            b.register(Instances.registered(Instances.up("SHOP", "s-1")));
+            b.register(Instances.up("SHOP", "s-1"));
             Eventually.until(() -> a.find("SHOP", "s-1") != null);
             Eventually.asserted(() -> {
                 ScrapedPage page = ScrapedPage.of(b);

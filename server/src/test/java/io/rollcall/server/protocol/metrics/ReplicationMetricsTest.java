@@ -53,7 +53,7 @@ class ReplicationMetricsTest {
                         .isPositive();
             });
 
-            a.register(Instances.registered(Instances.up("SHOP", "s-2")));
+            a.register(Instances.up("SHOP", "s-2"));
             time.passUntil(() -> b.get("/eureka/apps/SHOP/s-2").status() == 200);
             b.put("/eureka/apps/SHOP/s-2").expect(200);
             assertThat(ScrapedPage.of(b).sum(RENEWALS, "path", "forwarded")).isEqualTo(1);

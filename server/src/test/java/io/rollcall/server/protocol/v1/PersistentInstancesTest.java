@@ -259,7 +259,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     void a_renewal_of_a_persistent_entry_is_answered_200_and_changes_nothing() {
         register(db(), "?ephemeral=false");
         long seq = node.store.copy().seq();
-        node.pass(Duration.ofHours(2));
+        node.pass(Duration.ofMinutes(10));
 
         for (String dirty : List.of("", "?lastDirtyTimestamp=1", "?lastDirtyTimestamp=9999999999999")) {
             node.put(EUREKA + dirty).expect(200);

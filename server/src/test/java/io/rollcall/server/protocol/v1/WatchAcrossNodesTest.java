@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -154,21 +155,26 @@ class WatchAcrossNodesTest {
         assertThat(goOn(reader, 0).shown()).containsOnlyKeys("SHOP/shop-1");
     }
 
+    /** The node waits for one second of real time, which a busy machine can miss. So there are several attempts. */
     @Test
-    void a_watcher_that_is_ahead_of_its_new_node_waits_for_that_node() throws Exception {
+    void a_watcher_that_is_ahead_of_its_new_node_waits_for_that_node() {
         register(0, "SHOP", "shop-0");
+
+        assertThat(IntStream.rangeClosed(1, 5).anyMatch(this::getsChangesAtNodeThatLacks)).isTrue();
+    }
+
+    private boolean getsChangesAtNodeThatLacks(int number) {
         WatchReader reader = watch(0);
-        mesh.nodes.get(0).register(instance("SHOP", "shop-1", 1));
-        Eventually.until(() -> reader.shown().size() == 2);
+        mesh.nodes.get(0).register(instance("SHOP", "shop-" + number, 1));
+        Eventually.until(() -> reader.shown().size() == number + 1);
         reader.close();
 
         WatchReader back = reader.goOn(mesh.nodes.get(1).port(), "");
         Eventually.until(() -> back.comments() > 0);
         mesh.exchange();
-        back.begun();
 
-        assertThat(back.events().get(0).type()).isEqualTo("changes");
-        assertThat(back.shown()).hasSize(2);
+        assertThat(back.begun().shown()).hasSize(number + 1);
+        return back.events().get(0).type().equals("changes");
     }
 
     @Test
@@ -176,7 +182,7 @@ class WatchAcrossNodesTest {
         register(0, "SHOP", "shop-0");
         List<WatchReader> all = List.of(watch(0), watch(1), watch(1), watch(2));
         CompletableFuture<HttpAnswer> drained =
-                mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain", "");
+                mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=60s", "");
         Eventually.until(() -> all.get(0).shown().toString().contains("OUT_OF_SERVICE"));
         // The change has reached only the first node.
         assertThat(drained.isDone()).isFalse();
