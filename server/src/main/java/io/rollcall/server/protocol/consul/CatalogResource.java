@@ -30,7 +30,7 @@ import org.glassfish.grizzly.http.server.Request;
 
 /** The four routes of Consul that Traefik and Prometheus read. */
 @Path("/v1")
-public final class CatalogResource implements DirectResource {
+public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries blocking, RestartGrace grace) implements DirectResource {
 
     private static final String TOKEN = "X-Consul-Token";
     private static final int FULL_RETRY_SECONDS = 5;
@@ -38,19 +38,7 @@ public final class CatalogResource implements DirectResource {
     /** The heap of a waiting request for each character of its query, in all copies and parameters. */
     private static final int CHARACTER_BYTES = 64;
 
-    private final NodeContext node;
-    private final WatchHub watches;
-    private final Catalog catalog;
-    private final BlockingQueries blocking;
-    private final RestartGrace grace;
-
-    CatalogResource(NodeContext node, Catalog catalog, BlockingQueries blocking, RestartGrace grace) {
-        this.node = node;
-        this.watches = node.core().watches();
-        this.catalog = catalog;
-        this.blocking = blocking;
-        this.grace = grace;
-    }
+    
 
     @GET
     @Path("catalog/services")
@@ -99,7 +87,8 @@ public final class CatalogResource implements DirectResource {
         if (isWithheld(query)) {
             return restarted();
         }
-        Catalog.Document document = catalog.document(query);
+        WatchHub watches = node.core().watches();
+Catalog.Document document = catalog.document(query);
         if (document.index() != index) {
             watches.pollers().polled(address);
             return catalog.reply(query, document);

@@ -34,19 +34,17 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
             return new Problem(404, "No such instance", "there is no " + what + Namespace.shown(key)).response();
         }
         if (entry == null) {
-            return show(held, null);
+            return Documents.response(document(held, null));
         }
         Response answer = EntityTags.names(ifNoneMatch, entry.version())
                 ? Response.notModified().build()
-                : show(held, entry);
+                : Documents.response(document(held, entry));
         return Response.fromResponse(answer)
                 .header("ETag", EntityTags.tag(entry.version()))
                 .build();
     }
 
-    private Response show(LiveInstance held, @Nullable PersistentEntry entry) {
-        return Documents.response(document(held, entry));
-    }
+    
 
     public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {
         InstanceStatus health = registry.health(held.key());

@@ -46,24 +46,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The native API for one instance. The ETag of a persistent entry is its version. */
 @Path(NativeApiFeature.BASE + "/instances/{app}/{id}")
-public final class NativeInstanceResource {
+public record NativeInstanceResource(Registry registry, InstanceResponses responses, InstantSource wall, DeliveryTracker drains) {
     private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);
     private static final OptionalLong NO_TIMESTAMP = OptionalLong.empty();
 
-    private final Registry registry;
-
-    private final InstanceResponses document;
-    private final InstantSource wall;
-    private final DeliveryTracker drains;
-
-    NativeInstanceResource(Registry registry, RegistryReader reader, InstantSource wall, DeliveryTracker drains) {
-        this.drains = drains;
-        this.registry = registry;
-
-        this.document = new InstanceResponses(registry, reader);
-        this.wall = wall;
-    }
+    
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
@@ -77,7 +65,7 @@ public final class NativeInstanceResource {
         InstanceKey key = namespace.key(app, id);
         Optional<Mode> mode = Optional.ofNullable(Parameters.mode(ephemeral));
         if (!Parameters.flag("consistent", consistent).orElse(false)) {
-            return CompletableFuture.completedFuture(document.response(key, mode, ifNoneMatch));
+            return CompletableFuture.completedFuture(responses.response(key, mode, ifNoneMatch));
         }
         if (mode.equals(Optional.of(Mode.EPHEMERAL))) {
             throw ProblemException.badRequest(
@@ -87,7 +75,7 @@ public final class NativeInstanceResource {
         return registry.catchUp()
                 .thenApply(read -> read instanceof Outcome.Refused refused
                         ? Refusals.ofRead(refused).response()
-                        : document.response(key, Optional.of(Mode.PERSISTENT), ifNoneMatch));
+                        : responses.response(key, Optional.of(Mode.PERSISTENT), ifNoneMatch));
     }
 
     /** The body is a Eureka registration in JSON, which may omit the application and the ID. */
