@@ -1,15 +1,12 @@
 package io.rollcall.server;
 
-import io.rollcall.testkit.Instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.node.Node;
-import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
-import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandLineTest {
     @TempDir
     Path folder = Path.of(".");
-
-    
 
     @ParameterizedTest
     @CsvSource(
@@ -66,24 +61,24 @@ class CommandLineTest {
     void a_wrong_environment_ends_with_2_and_one_line() {
         CommandRun.of(Map.of("ROLLCALL_PORT", "x")).expectFailure(2, "ROLLCALL_PORT", "'x'", "0 to 65535");
         CommandRun.of(Map.of("ROLLCALL_PRT", "1"), "config").expectFailure(2, "ROLLCALL_PRT", "ROLLCALL_PORT");
-        CommandRun.of(Map.of("ROLLCALL_CONFIG", "missing.yaml"), "config").expectFailure(2, "missing.yaml", "does not exist");
+        CommandRun.of(Map.of("ROLLCALL_CONFIG", "missing.yaml"), "config")
+                .expectFailure(2, "missing.yaml", "does not exist");
     }
 
     @Test
     void a_wrong_file_ends_with_2_and_one_line() throws IOException {
         Path file = Files.writeString(folder.resolve("wrong.yaml"), "limits:\n  queue: lots\n");
 
-        CommandRun.of("serve", "--config", file.toString()).expectFailure(2,
-                "limits.queue: 'lots'",
-                "file " + file,
-                "1 to 100000");
+        CommandRun.of("serve", "--config", file.toString())
+                .expectFailure(2, "limits.queue: 'lots'", "file " + file, "1 to 100000");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"serve", "demo"})
     void a_port_that_is_taken_ends_with_2_and_one_line(String command) {
- try (LocalNode other = new LocalNode()) {
-CommandRun.of(command, "--port", String.valueOf(other.port())).expectFailure(2, "cannot listen on 127.0.0.1 port " + other.port(), "--port 0");
+        try (LocalNode other = new LocalNode()) {
+            CommandRun.of(command, "--port", String.valueOf(other.port()))
+                    .expectFailure(2, "cannot listen on 127.0.0.1 port " + other.port(), "--port 0");
         }
     }
 
@@ -103,7 +98,14 @@ CommandRun.of(command, "--port", String.valueOf(other.port())).expectFailure(2, 
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), "delta.retention: 1m\n");
 
         CommandRun ended = CommandRun.of(
-                Map.of("ROLLCALL_NAME", "one"), "config", "--config", file.toString(), "--port", "1", "--insecure").expect(0);
+                        Map.of("ROLLCALL_NAME", "one"),
+                        "config",
+                        "--config",
+                        file.toString(),
+                        "--port",
+                        "1",
+                        "--insecure")
+                .expect(0);
 
         assertThat(ended.out()).hasLineCount(Features.KEYS.all().size());
         assertThat(ended.out().lines().map(line -> line.replaceAll(" +", " ")))

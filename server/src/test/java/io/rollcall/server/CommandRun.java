@@ -1,19 +1,20 @@
 package io.rollcall.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.testkit.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.Stream;
-import java.util.List;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.cli.Commands;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.testkit.JsonText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** The result of a command that has ended. */
@@ -60,7 +61,11 @@ public record CommandRun(int code, String out, String err) {
 
     /** Asserts that the command printed nothing but one line of error, with these words and without a stack trace. */
     public CommandRun expectFailure(int exitCode, String... words) {
-        assertThat(err).startsWith("rollcall: ").hasLineCount(1).contains(words).doesNotContain("\tat ", "Exception", "Usage:");
+        assertThat(err)
+                .startsWith("rollcall: ")
+                .hasLineCount(1)
+                .contains(words)
+                .doesNotContain("\tat ", "Exception", "Usage:");
         assertThat(out).isEmpty();
         return expect(exitCode);
     }

@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,8 +24,6 @@ class ManualTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)\\)");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,}(?:IT)?)[`.]");
-
-    
 
     @Test
     void each_link_anchor_and_class_name_exists() {
@@ -57,13 +53,15 @@ class ManualTest {
                 code.put(file, read(file));
             }
         });
-        
+
         List<String> faults = new ArrayList<>();
         pages.forEach((page, text) -> Stream.concat(
                         find(LINK, text).filter(link -> !exists(link, page, pages)),
                         find(CLASS_NAME, text).filter(name -> !isInCode(name, code)))
                 .forEach(missing -> faults.add(page.getFileName() + ": " + missing)));
-        code.forEach((file, text) -> text.lines().filter(line -> line.contains("docs/")).flatMap(line -> find(PAGE_IN_CODE, line))
+        code.forEach((file, text) -> text.lines()
+                .filter(line -> line.contains("docs/"))
+                .flatMap(line -> find(PAGE_IN_CODE, line))
                 .filter(link -> !exists(link, root.resolve("README.md"), pages))
                 .forEach(missing -> faults.add(file.getFileName() + ": " + missing)));
         return faults;
@@ -71,7 +69,8 @@ class ManualTest {
 
     private static boolean isInCode(String name, Map<Path, String> code) {
         Pattern word = Pattern.compile("\\b" + name + "\\b");
-        return code.values().stream().anyMatch(text -> text.contains(name) && word.matcher(text).find());
+        return code.values().stream()
+                .anyMatch(text -> text.contains(name) && word.matcher(text).find());
     }
 
     private static boolean exists(String link, Path from, Map<Path, String> pages) {

@@ -1,10 +1,9 @@
 package io.rollcall.server.cli;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
+import io.rollcall.server.platform.logging.Words;
 import java.util.Iterator;
 import java.util.List;
 import picocli.AutoComplete;

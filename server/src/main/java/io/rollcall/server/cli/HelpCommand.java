@@ -22,16 +22,11 @@ final class HelpCommand implements Subcommand {
     /** Maximum length of a line without its indentation of four. */
     private static final int WIDTH = 76;
 
-    @Parameters(
-            
-            arity = "0..*",
-            paramLabel = "COMMAND",
-            description = "A command, or settings to list all settings.")
+    @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command, or settings to list all settings.")
     private List<String> words = new ArrayList<>();
 
     @Override
     public int run(Console console) {
-
         if (words.equals(List.of(SETTINGS))) {
             printSettings(console.out());
             return 0;

@@ -46,7 +46,7 @@ class RunbookTest {
         }
         assertThat(words.get(0)).as(line).isEqualTo("rollcall");
         // doctor finds problems, because these nodes are no cluster.
-CommandRun.of(words.subList(1, words.size())).expect(words.get(1).equals("doctor") ? 1 : 0);
+        CommandRun.of(words.subList(1, words.size())).expect(words.get(1).equals("doctor") ? 1 : 0);
     }
 
     @Test

@@ -1,15 +1,12 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.doctor.NodeReport;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code rollcall cluster}: shows the nodes and links of a cluster, and what is wrong. */
 @Command(

@@ -1,19 +1,15 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.server.cli.remote.NodeCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.Terminal;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**

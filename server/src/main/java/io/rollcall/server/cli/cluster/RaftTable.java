@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.RaftDocument;
 import io.rollcall.server.protocol.v1.document.RaftDocument.Member;
 import java.io.PrintWriter;

@@ -7,7 +7,6 @@ import io.rollcall.raft.recovery.StoppedMember;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PasswordPrompt;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.platform.config.Keys;
@@ -41,7 +40,6 @@ final class RecoverCommand implements Subcommand {
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
     @Parameters(
-            
             arity = "1..*",
             paramLabel = "DIR",
             description = "The directory with the name of the node, below its data-dir. Copies of the directories of"

@@ -1,16 +1,12 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.files.TextFile;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.v1.backup.BackupEntry;
@@ -30,7 +26,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,12 +1,9 @@
 package io.rollcall.server.cli.cluster;
 
-import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.files.PrivateFile;
 import io.rollcall.server.protocol.v1.backup.BackupReader;
 import java.io.ByteArrayInputStream;
@@ -17,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -1,7 +1,6 @@
 package io.rollcall.server.cli.console;
 
 import io.rollcall.server.platform.logging.Words;
-import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;

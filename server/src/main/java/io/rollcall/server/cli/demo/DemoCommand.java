@@ -82,7 +82,8 @@ public final class DemoCommand extends SettingsCommand {
         }
         // A demo on any free port may be one of several that start at the same time.
         int wish = DemoCluster.DNS_PORT;
-        boolean takesWish = config.get(Keys.PORT) != 0 && freePorts(List.of(wish)).contains(wish);
+        boolean takesWish =
+                config.get(Keys.PORT) != 0 && freePorts(List.of(wish)).contains(wish);
         return settings.with(DnsFeature.PORT, String.valueOf(takesWish ? wish : 0));
     }
 
@@ -94,7 +95,9 @@ public final class DemoCommand extends SettingsCommand {
         }
         List<Integer> free = freePorts(DemoCluster.PORTS);
         int port = DemoCluster.PORTS.stream().filter(free::contains).findFirst().orElse(free.get(0));
-        return port == config.get(Keys.PORT) ? config : settings.with(Keys.PORT, String.valueOf(port)).config();
+        return port == config.get(Keys.PORT)
+                ? config
+                : settings.with(Keys.PORT, String.valueOf(port)).config();
     }
 
     private static List<Integer> freePorts(List<Integer> wishes) {

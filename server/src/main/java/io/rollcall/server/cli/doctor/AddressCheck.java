@@ -68,7 +68,8 @@ record AddressCheck(Config config) implements Check {
                 found.add(Finding.problem(
                         "raft.members gives " + member.id() + " the port " + port
                                 + ", on which nodes answer HTTP. Raft needs a port of its own.",
-                        new ConfigLine(config).withRaftPorts(each -> each.port() == port ? port + TO_RAFT : each.port())));
+                        new ConfigLine(config)
+                                .withRaftPorts(each -> each.port() == port ? port + TO_RAFT : each.port())));
                 return;
             }
             if (isNode) {
@@ -79,8 +80,6 @@ record AddressCheck(Config config) implements Check {
             }
         }
     }
-
-    
 
     private String withPeers(UnaryOperator<String> change) {
         return new ConfigLine(config)

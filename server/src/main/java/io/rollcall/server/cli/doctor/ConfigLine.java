@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.server.platform.config.Keys;
-import io.rollcall.raft.model.Member;
 import io.rollcall.client.model.HostAndPort;
-import java.util.stream.Collectors;
-import java.util.function.ToIntFunction;
+import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** Writes settings as the user gives them: as an option, as an environment variable, or as a line of the file. */
 record ConfigLine(Config config) {

@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.server.platform.logging.Words;
 import ch.qos.logback.classic.Level;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
@@ -15,6 +14,7 @@ import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.v1.document.Documents;
 import java.security.SecureRandom;

@@ -9,7 +9,6 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Finding;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**

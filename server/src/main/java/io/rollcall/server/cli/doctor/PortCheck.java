@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import java.util.function.IntFunction;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.demo.FreePorts;
 import io.rollcall.server.node.Features;
@@ -18,7 +17,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 
 /** Checks whether the ports of a node are free, and otherwise names the process that listens there. */
 record PortCheck(Config config) implements Check {
@@ -35,7 +34,8 @@ record PortCheck(Config config) implements Check {
                             config.get(Keys.RAFT_BIND).orElse(self.host()),
                             self.port(),
                             Keys.RAFT_MEMBERS,
-                            free -> new ConfigLine(config).withRaftPorts(each -> each.equals(self) ? free : each.port()))));
+                            free -> new ConfigLine(config)
+                                    .withRaftPorts(each -> each.equals(self) ? free : each.port()))));
         }
         for (Feature feature : Features.on(Features.ALL, config)) {
             feature.ports(config).forEach(own -> found.add(check(own)));
@@ -100,6 +100,4 @@ record PortCheck(Config config) implements Check {
             return port + 1;
         }
     }
-
-    
 }

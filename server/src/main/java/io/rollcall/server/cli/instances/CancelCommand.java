@@ -1,14 +1,10 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code rollcall cancel}: removes an instance. */
 @Command(

@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.RegistryChange;
@@ -10,6 +9,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.ZoneId;

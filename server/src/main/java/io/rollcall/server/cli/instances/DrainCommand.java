@@ -1,20 +1,16 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.OptionValue;
-import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.DrainDocument;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code rollcall drain}: takes an instance out of service, and waits until the clients that watch know it. */

@@ -1,17 +1,15 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code rollcall get}: shows one instance. */
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
@@ -34,14 +32,10 @@ public final class GetCommand extends InstanceCommand {
         line(
                 out,
                 "registered",
-                Words.time(Duration.between(
-                                facts.registeredAt(), console.wall().instant()))
-                        + " ago");
+                Words.time(Duration.between(facts.registeredAt(), console.wall().instant())) + " ago");
         line(out, "lease", lease(facts));
         facts.check().ifPresent(says -> line(out, "check", says));
-        facts.listed()
-                .metadata()
-                .forEach((key, value) -> line(out, "metadata", Words.printable(key + "=" + value)));
+        facts.listed().metadata().forEach((key, value) -> line(out, "metadata", Words.printable(key + "=" + value)));
         return 0;
     }
 

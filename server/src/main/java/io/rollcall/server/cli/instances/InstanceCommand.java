@@ -1,11 +1,9 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.cli.remote.NodeOptions;
-import picocli.CommandLine.Mixin;
+import io.rollcall.server.cli.remote.NodeCommand;
 import picocli.CommandLine.Parameters;
 
 /** A command with the arguments {@code APP ID}. */

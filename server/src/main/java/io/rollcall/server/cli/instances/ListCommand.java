@@ -1,18 +1,16 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
@@ -21,7 +19,6 @@ import java.util.Comparator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rollcall ls}: lists applications, or the instances of one. */
@@ -63,8 +60,12 @@ public final class ListCommand extends NodeCommand {
                 .sorted(Comparator.comparing(OverviewDocument.Application::name))
                 .forEach(application -> table.add(
                         application.name(),
- application.statuses().values().stream().reduce(0, Integer::sum).toString(),
- application.statuses().entrySet().stream().map(count -> count.getValue() + " " + Words.words(count.getKey())).collect(Collectors.joining(", "))));
+                        application.statuses().values().stream()
+                                .reduce(0, Integer::sum)
+                                .toString(),
+                        application.statuses().entrySet().stream()
+                                .map(count -> count.getValue() + " " + Words.words(count.getKey()))
+                                .collect(Collectors.joining(", "))));
         table.print(out);
     }
 

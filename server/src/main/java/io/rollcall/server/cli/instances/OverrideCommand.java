@@ -1,17 +1,14 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rollcall override}: sets or removes the status that an operator gives an instance. */

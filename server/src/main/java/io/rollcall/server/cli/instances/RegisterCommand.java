@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.model.HostAndPort;
@@ -10,7 +9,6 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -18,6 +16,7 @@ import io.rollcall.server.cli.remote.NodeOptions;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.IdentityDocument;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,14 +1,13 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.serve.NodeProcess;
+import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -83,10 +82,9 @@ final class Sidecar {
             RegistryClient started = RegistryClient.start(settings);
             client = started;
             var unused = started.readyAsync().thenRun(() -> console.err()
-                    .println(Words.printable(
-                            "rollcall: registered " + instance.app() + " " + instance.id() + " at "
-                                    + HostAndPort.join(
-                                            instance.hostName(), instance.port().number()))));
+                    .println(Words.printable("rollcall: registered " + instance.app() + " " + instance.id() + " at "
+                            + HostAndPort.join(
+                                    instance.hostName(), instance.port().number()))));
         }
     }
 

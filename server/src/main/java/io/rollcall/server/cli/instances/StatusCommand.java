@@ -1,16 +1,12 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cli.cluster.ClusterCommand;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rollcall status}: runs {@code cluster}, {@code ls} or {@code get}, by the number of arguments. */

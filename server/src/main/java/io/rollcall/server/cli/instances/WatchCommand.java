@@ -1,14 +1,11 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.cli.remote.NodeCommand;
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cli.serve.NodeProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rollcall watch}: prints instances and each of their changes until it is stopped. */
@@ -25,16 +21,11 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         description = "Prints all instances, and then each change as it happens. With --json, one document a line.")
 public final class WatchCommand extends NodeCommand {
-    @Parameters(
-            
-            arity = "0..*",
-            paramLabel = "APP",
-            description = "Only these applications, in any letter case.")
+    @Parameters(arity = "0..*", paramLabel = "APP", description = "Only these applications, in any letter case.")
     private List<String> named = new ArrayList<>();
 
     @Override
     public int run(Console console) {
-
         Set<String> apps = new HashSet<>();
         named.forEach(app -> apps.add(InstanceClient.app(app)));
         NodeClient node = at.connect(console);

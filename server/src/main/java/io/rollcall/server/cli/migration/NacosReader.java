@@ -8,7 +8,6 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
-import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
@@ -31,18 +30,16 @@ import java.util.function.Supplier;
  *
  * @param groups the groups to read; empty for all that the server lists
  */
-record NacosReader(NacosHttp http, RegistryAddress address, String namespace, List<String> groups, Consumer<String> notes) implements Supplier<Listing> {
+record NacosReader(
+        NacosHttp http, RegistryAddress address, String namespace, List<String> groups, Consumer<String> notes)
+        implements Supplier<Listing> {
     private static final int PAGE_SIZE = 500;
-
-    
 
     /** A service as the server names it. The registry may not accept the name. */
     private record Service(String group, String name) {}
 
     /** @param count of the services on all pages */
     private record Page(int count, List<Service> services) {}
-
-    
 
     static boolean isNacos(URI url) {
         return url.getPath().endsWith("/nacos/") && !url.getPath().endsWith("/ns/nacos/");

@@ -1,18 +1,16 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -74,7 +72,9 @@ final class RegistrationSender {
     }
 
     private HttpRequest request(RegisteredInstance instance) {
-        return http.request(address, base.resolve("apps/" + NodeClient.path(instance.key().app())))
+        return http.request(
+                        address,
+                        base.resolve("apps/" + NodeClient.path(instance.key().app())))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)))
                 .build();

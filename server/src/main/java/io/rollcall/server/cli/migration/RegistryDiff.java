@@ -17,8 +17,6 @@ record RegistryDiff(Console console, boolean json) {
 
     private static final Duration BETWEEN = Duration.ofSeconds(1);
 
-    
-
     int once(Supplier<Listing> first, Supplier<Listing> second) {
         DiffReport report = DiffReport.of(first.get(), second.get());
         print(report);

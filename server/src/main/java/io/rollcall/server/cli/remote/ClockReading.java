@@ -24,8 +24,7 @@ public record ClockReading(String node, Duration ahead) {
      */
     public static ClockReading of(RegistryHttp http, RegistryAddress address, InstantSource wall) {
         URI health = URI.create(address.root() + "health/live");
-        RegistryHttp.Answer answer =
-                http.send(address, http.request(address, health), MAX_ANSWER_BYTES);
+        RegistryHttp.Answer answer = http.send(address, http.request(address, health), MAX_ANSWER_BYTES);
         Instant here = wall.instant().truncatedTo(ChronoUnit.SECONDS);
         try {
             Instant there = DateTimeFormatter.RFC_1123_DATE_TIME.parse(answer.header("Date"), Instant::from);

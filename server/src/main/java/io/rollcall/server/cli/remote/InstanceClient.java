@@ -1,11 +1,10 @@
 package io.rollcall.server.cli.remote;
 
-import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;

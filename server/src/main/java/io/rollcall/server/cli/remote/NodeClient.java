@@ -1,14 +1,12 @@
 package io.rollcall.server.cli.remote;
 
-import java.net.http.HttpRequest.BodyPublishers;
-import io.rollcall.server.platform.logging.Words;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
-import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +15,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -40,8 +39,6 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
 
     /** An application with 100,000 instances takes about 50 MB. */
     private static final int MAX_ANSWER_BYTES = 256 << 20;
-
-    
 
     /** Creates a client that waits {@code within} for an answer of one node. */
     public static NodeClient of(NodeAccess access, OptionValue at, Duration within) {
@@ -150,9 +147,11 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
 
     /** Same as {@link #ask} with a JSON document as the body. */
     public JsonNode ask(String method, String path, byte[] document) {
-        return orRefused(first(address -> answer(address, request(address, API + path)
-                    .header("Content-Type", "application/json")
-                    .method(method, BodyPublishers.ofByteArray(document)))));
+        return orRefused(first(address -> answer(
+                address,
+                request(address, API + path)
+                        .header("Content-Type", "application/json")
+                        .method(method, BodyPublishers.ofByteArray(document)))));
     }
 
     /** Returns a file that the node creates. Throws like {@link #ask}. */

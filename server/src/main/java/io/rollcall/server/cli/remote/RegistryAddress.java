@@ -1,12 +1,11 @@
 package io.rollcall.server.cli.remote;
 
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.discovery.UnderscoredUrl;
+import io.rollcall.server.platform.logging.Words;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;

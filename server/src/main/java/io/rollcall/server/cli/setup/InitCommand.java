@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class InitCommand implements Subcommand {
     @Parameters(
-            
             arity = "0..*",
             paramLabel = "NODE=HOST",
             description = "Name of a node, and all host names and IP addresses at which others reach it, with"

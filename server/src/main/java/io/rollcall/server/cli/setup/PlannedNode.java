@@ -98,7 +98,6 @@ record PlannedNode(String name, List<Host> hosts, int port) {
 
     /** The node in the form that {@link #parse} reads. */
     String argument() {
-        return name + "="
-                + hosts.stream().map(host -> host.at(port)).collect(Collectors.joining(","));
+        return name + "=" + hosts.stream().map(host -> host.at(port)).collect(Collectors.joining(","));
     }
 }

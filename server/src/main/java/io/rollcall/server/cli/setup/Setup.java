@@ -17,8 +17,6 @@ public record Setup(SecureRandom random) {
     private static final int CLUSTER_SECRET_BYTES = 32;
     private static final int NUMBER_BYTES = 4;
 
-    
-
     /** The secrets of the first two names in the access file. They are stored nowhere. */
     public record Secrets(String clients, String admin) {
         public static final String CLIENTS_NAME = "clients";

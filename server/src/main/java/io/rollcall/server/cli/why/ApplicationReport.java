@@ -1,9 +1,8 @@
 package io.rollcall.server.cli.why;
 
-import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
@@ -49,8 +48,8 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
                                             .replaceFirst("[^?]$", "$0.")
                             : "No instance is listed."));
             story.addAll(InstanceStory.ofMemory(history, now));
-            String name = Words.printable(
-                    node.get("cluster", ClusterDocument.class).node());
+            String name =
+                    Words.printable(node.get("cluster", ClusterDocument.class).node());
             return new Findings(name, listed.map(List::size).orElse(0), history, story);
         }
 

@@ -1,15 +1,12 @@
 package io.rollcall.server.cli.why;
 
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
-import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.console.JsonOption;
-import io.rollcall.server.cli.console.Subcommand;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.NodeOptions;
+import io.rollcall.server.cli.remote.NodeCommand;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code rollcall why}: says why callers see an instance, or do not, or which instances of an application came and went. */

@@ -1,27 +1,24 @@
 package io.rollcall.server.cli.why;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.ArrayList;
-import io.rollcall.server.protocol.v1.why.InstanceStory;
-import io.rollcall.server.protocol.v1.why.InstanceFacts;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.cli.remote.KnownNames;
-import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.cli.console.PrintedText;
+import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.cli.remote.KnownNames;
+import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.ClusterDocument;
+import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.why.Diagnosis;
+import io.rollcall.server.protocol.v1.why.InstanceFacts;
+import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What several nodes know of an instance.

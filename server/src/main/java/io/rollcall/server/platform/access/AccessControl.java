@@ -28,8 +28,7 @@ public final class AccessControl {
         audit = new AuditLog(environment::nanos);
         unsecured = new UnsecuredCallers(environment::nanos);
         AccessFile first = read(file);
-        LoginTokens tokens =
-                new LoginTokens(config.get(Keys.TLS_KEY_FILE), environment.wall(), environment.random());
+        LoginTokens tokens = new LoginTokens(config.get(Keys.TLS_KEY_FILE), environment.wall(), environment.random());
         credentials = new Credentials(first, environment.loop("passwords"), tokens);
         reloads = new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace);
         vips = new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered);

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,11 +40,8 @@ final class KnownCallers {
     }
 
     private void add(Identity identity) {
-
         identities.add(identity);
     }
-
-    
 
     boolean hasName(String name) {
         return byName.containsKey(name);

@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.access;
 
-import java.util.List;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -108,7 +108,8 @@ public final class LoginTokens {
     }
 
     private static String token(SecretKeySpec key, Use use, AccessFile.Entry entry, long end) {
-        String head = use.prefix + "." + end + "." + encoded(utf8(entry.identity().name())) + ".";
+        String head =
+                use.prefix + "." + end + "." + encoded(utf8(entry.identity().name())) + ".";
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

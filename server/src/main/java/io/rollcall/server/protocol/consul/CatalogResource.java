@@ -30,15 +30,14 @@ import org.glassfish.grizzly.http.server.Request;
 
 /** The four routes of Consul that Traefik and Prometheus read. */
 @Path("/v1")
-public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries blocking, RestartGrace grace) implements DirectResource {
+public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries blocking, RestartGrace grace)
+        implements DirectResource {
 
     private static final String TOKEN = "X-Consul-Token";
     private static final int FULL_RETRY_SECONDS = 5;
 
     /** The heap of a waiting request for each character of its query, in all copies and parameters. */
     private static final int CHARACTER_BYTES = 64;
-
-    
 
     @GET
     @Path("catalog/services")
@@ -88,7 +87,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
             return restarted();
         }
         WatchHub watches = node.core().watches();
-Catalog.Document document = catalog.document(query);
+        Catalog.Document document = catalog.document(query);
         if (document.index() != index) {
             watches.pollers().polled(address);
             return catalog.reply(query, document);

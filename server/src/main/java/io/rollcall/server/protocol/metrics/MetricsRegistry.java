@@ -29,8 +29,6 @@ final class MetricsRegistry {
         this.groups = groups;
     }
 
-    
-
     /** Returns the registry, which the first scrape creates, because its classes would delay the start of a node. */
     synchronized PrometheusMeterRegistry registry() {
         if (registry == null) {

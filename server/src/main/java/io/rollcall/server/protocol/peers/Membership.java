@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.peers;
 
-import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.raft.PersistentStore;
@@ -15,6 +14,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;

@@ -21,7 +21,6 @@ import io.rollcall.server.protocol.v1.backup.BackupEntry;
 import io.rollcall.server.protocol.v1.backup.BackupWriter;
 import io.rollcall.server.protocol.v1.backup.EntryRestorer;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
@@ -92,7 +91,9 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
                         audited.concerns(report.result().restored() + " of " + saved.size() + " restored");
                         saved.forEach(entry -> audited.concerns(entry.key().toString()));
                     }
-                    return report.failure().map(failure -> Refusals.problem(failure).response()).orElseGet(() -> Documents.response(report.result()));
+                    return report.failure()
+                            .map(failure -> Refusals.problem(failure).response())
+                            .orElseGet(() -> Documents.response(report.result()));
                 });
     }
 
@@ -101,6 +102,4 @@ public record BackupResource(Registry registry, PersistentEntries entries, Insta
             throw ProblemException.badRequest("a backup contains all namespaces; repeat the request without one");
         }
     }
-
-    
 }

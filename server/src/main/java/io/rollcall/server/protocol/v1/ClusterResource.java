@@ -138,7 +138,8 @@ public record ClusterResource(
                 report.entries(peer.address()),
                 peer.queued(),
                 new ClusterDocument.Digest(
-                        millis(peer.lastDigest()), peer.lastDigest().isEmpty() ? null : peer.digestResult()), new TreeMap<>(peer.traffic()));
+                        millis(peer.lastDigest()), peer.lastDigest().isEmpty() ? null : peer.digestResult()),
+                new TreeMap<>(peer.traffic()));
     }
 
     private static ClusterDocument.Eureka eureka(EurekaReport report) {

@@ -44,8 +44,6 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
                 .build();
     }
 
-    
-
     public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {
         InstanceStatus health = registry.health(held.key());
         return new InstanceDocument(

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import java.util.List;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -13,6 +12,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.glassfish.grizzly.http.server.Request;
 
 /** Lists {@code public} and the namespaces that have instances, as far as the caller may read them. */
@@ -29,8 +29,8 @@ public record NamespacesResource(RegistryReader reader) {
         Identity sender = Admission.identity(request.getRequest());
         return Documents.response(new NamespacesDocument(reader.namespaces().keySet().stream()
                 .filter(namespace -> sender == null || sender.mayRead(namespace))
-                .map(namespace -> new Listed(
-                        namespace.name(), reader.applicationCount(namespace), reader.size(namespace)))
+                .map(namespace ->
+                        new Listed(namespace.name(), reader.applicationCount(namespace), reader.size(namespace)))
                 .toList()));
     }
 }

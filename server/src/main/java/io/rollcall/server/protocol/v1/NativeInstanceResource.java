@@ -1,7 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.DrainDocument;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
@@ -18,12 +16,13 @@ import io.rollcall.server.protocol.JsonResponse;
 import io.rollcall.server.protocol.Parameters;
 import io.rollcall.server.protocol.Refusals;
 import io.rollcall.server.protocol.RequestBodies;
+import io.rollcall.server.protocol.v1.document.Documents;
+import io.rollcall.server.protocol.v1.document.DrainDocument;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -46,12 +45,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The native API for one instance. The ETag of a persistent entry is its version. */
 @Path(NativeApiFeature.BASE + "/instances/{app}/{id}")
-public record NativeInstanceResource(Registry registry, InstanceResponses responses, InstantSource wall, DeliveryTracker drains) {
+public record NativeInstanceResource(
+        Registry registry, InstanceResponses responses, InstantSource wall, DeliveryTracker drains) {
     private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(10);
     private static final Duration LONGEST_DRAIN = Duration.ofSeconds(60);
     private static final OptionalLong NO_TIMESTAMP = OptionalLong.empty();
-
-    
 
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
@@ -170,7 +168,9 @@ public record NativeInstanceResource(Registry registry, InstanceResponses respon
         return apply(change, request).thenCompose(outcome -> {
             long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
             return outcome.isSuccess()
-                    ? drains.begin(namespace, seq, atMost).thenApply(DrainDocument::of).thenApply(Documents::response)
+                    ? drains.begin(namespace, seq, atMost)
+                            .thenApply(DrainDocument::of)
+                            .thenApply(Documents::response)
                     : CompletableFuture.completedFuture(response(outcome));
         });
     }

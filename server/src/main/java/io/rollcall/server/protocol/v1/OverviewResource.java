@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import org.glassfish.grizzly.http.server.Request;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -19,6 +18,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import org.glassfish.grizzly.http.server.Request;
 
 /** The applications of the registry and the instances of one application, for operators and tools. */
 @Path(NativeApiFeature.BASE + "/applications")

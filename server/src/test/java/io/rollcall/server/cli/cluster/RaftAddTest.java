@@ -1,15 +1,14 @@
 package io.rollcall.server.cli.cluster;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.CommandRun;
@@ -19,20 +18,20 @@ import org.junit.jupiter.api.Test;
 class RaftAddTest {
     @Test
     void the_command_asks_again_while_the_new_member_catches_up(WireMockRuntimeInfo node) {
-            stubFor(post(anyUrl())
-                    .inScenario("add")
-                    .whenScenarioStateIs(Scenario.STARTED)
-                    .willReturn(jsonResponse("{\"detail\":\"" + MembershipResult.STILL_CATCHING_UP + "\"}", 409))
-                    .willSetStateTo("caught up"));
-            stubFor(post(anyUrl())
-                    .inScenario("add")
-                    .whenScenarioStateIs("caught up")
-                    .willReturn(okJson("{\"members\":[\"a\",\"b\"]}")));
+        stubFor(post(anyUrl())
+                .inScenario("add")
+                .whenScenarioStateIs(Scenario.STARTED)
+                .willReturn(jsonResponse("{\"detail\":\"" + MembershipResult.STILL_CATCHING_UP + "\"}", 409))
+                .willSetStateTo("caught up"));
+        stubFor(post(anyUrl())
+                .inScenario("add")
+                .whenScenarioStateIs("caught up")
+                .willReturn(okJson("{\"members\":[\"a\",\"b\"]}")));
 
-            CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", node.getHttpBaseUrl()).expect(0);
+        CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", node.getHttpBaseUrl())
+                .expect(0);
 
-            assertThat(run.err()).isEqualToIgnoringNewLines("the new member is still catching up");
-            assertThat(run.out()).contains("\"b\"");
-        
+        assertThat(run.err()).isEqualToIgnoringNewLines("the new member is still catching up");
+        assertThat(run.out()).contains("\"b\"");
     }
 }

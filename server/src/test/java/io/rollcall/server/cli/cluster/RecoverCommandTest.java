@@ -1,20 +1,18 @@
 package io.rollcall.server.cli.cluster;
 
-import java.util.List;
-import io.rollcall.testkit.Instances;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

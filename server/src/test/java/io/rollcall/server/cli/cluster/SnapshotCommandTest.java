@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.cluster;
 
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,19 +14,17 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.Gzip;
-import io.rollcall.testkit.JsonText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +33,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SnapshotCommandTest {
     private static final Map<String, String> METADATA = Map.of("zone", "öst\n\"1\"", "rollcall.check", "tcp");
 
-    
-@AutoClose
-private final LocalNode node = new LocalNode();
+    @AutoClose
+    private final LocalNode node = new LocalNode();
 
     private final Path file;
 
     SnapshotCommandTest(@TempDir Path folder) {
         this.file = folder.resolve("entries.gz");
     }
-
-    
 
     private static InstanceKey persist(LocalNode at, String id) {
         return at.persist(LocalNode.instance("DB", id).withMetadata(METADATA));

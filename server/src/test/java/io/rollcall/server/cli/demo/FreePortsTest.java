@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.demo;
 
-import io.rollcall.testkit.Ports;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,16 +1,15 @@
 package io.rollcall.server.cli.doctor;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.LocalNode;
@@ -49,10 +48,9 @@ class EurekaServerCheckTest {
 
     @Test
     void a_eureka_server_is_no_problem(WireMockRuntimeInfo eureka) {
-            stubFor(get(anyUrl()).willReturn(notFound()));
-            String url = eureka.getHttpBaseUrl() + "/eureka/";
-            assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
-        
+        stubFor(get(anyUrl()).willReturn(notFound()));
+        String url = eureka.getHttpBaseUrl() + "/eureka/";
+        assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
     }
 
     @Test

@@ -1,16 +1,14 @@
 package io.rollcall.server.cli.instances;
 
-import java.time.Duration;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
-import org.junit.jupiter.api.Tag;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class CancelCommandTest {
@@ -23,26 +21,26 @@ class CancelCommandTest {
 
     @Test
     void an_instance_whose_client_runs_is_said_to_come_back() {
-            node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300)));
+        node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300)));
 
-            CommandRun run = run("cancel", "SHOP", "s-1");
-            CommandRun again = run("cancel", "SHOP", "s-1");
+        CommandRun run = run("cancel", "SHOP", "s-1");
+        CommandRun again = run("cancel", "SHOP", "s-1");
 
-            assertThat(run.out())
-                    .startsWith("SHOP s-1 is removed.")
-                    .containsPattern("client renewed [0-9]+s ago, so it will come back within 100s unless you stop it");
-            assertThat(node.find("SHOP", "s-1")).isNull();
-            assertThat(again.code()).isEqualTo(1);
-            assertThat(again.err()).contains("no instance of SHOP is registered");
+        assertThat(run.out())
+                .startsWith("SHOP s-1 is removed.")
+                .containsPattern("client renewed [0-9]+s ago, so it will come back within 100s unless you stop it");
+        assertThat(node.find("SHOP", "s-1")).isNull();
+        assertThat(again.code()).isEqualTo(1);
+        assertThat(again.err()).contains("no instance of SHOP is registered");
     }
 
     @Test
     void an_instance_that_no_longer_renews_stays_away() {
-            node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60)));
-            node.pass(Duration.ofSeconds(2));
+        node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60)));
+        node.pass(Duration.ofSeconds(2));
 
-            CommandRun run = run("cancel", "SHOP", "s-1", "--json");
+        CommandRun run = run("cancel", "SHOP", "s-1", "--json");
 
-            assertThat(run.out()).contains("\"comesBack\" : false");
+        assertThat(run.out()).contains("\"comesBack\" : false");
     }
 }

@@ -1,22 +1,18 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.client.model.InstanceKey;
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.testkit.Instances;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +22,6 @@ class DrainCommandTest {
             """
             {"complete":false,"watchers":10,"behind":2,"pollers":0,"slowestPollMillis":0,
              "nodes":[{"name":"a","state":"TELLING"},{"name":"b","state":"UNANSWERED"}]}""";
-
-    
 
     @Test
     void an_instance_is_taken_out_of_service() {

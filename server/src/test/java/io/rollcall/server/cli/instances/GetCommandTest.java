@@ -1,16 +1,14 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.testkit.JsonText;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
-import java.io.IOException;
+import io.rollcall.testkit.JsonText;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,47 +23,44 @@ class GetCommandTest {
 
     @Test
     void an_instance_is_shown_without_control_characters() {
-            node.register(Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb")));
+        node.register(Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb")));
 
-            CommandRun shown = run("get", "shop", "Bob's \"1\"");
+        CommandRun shown = run("get", "shop", "Bob's \"1\"");
 
-            assertThat(shown.out().lines().map(line -> line.replaceAll("[0-9]+s", "Ns")))
-                    .containsExactly(
-                            "SHOP Bob's \"1\"",
-                            "  status      up",
-                            "  address     Bob's \"1\".example, 10.0.0.1, port 8080",
-                            "  registered  Ns ago",
-                            "  lease       renewed Ns ago, ends in Ns",
-                            "  metadata    note=?[2Ja?b");
-            assertThat(shown.code()).isZero();
+        assertThat(shown.out().lines().map(line -> line.replaceAll("[0-9]+s", "Ns")))
+                .containsExactly(
+                        "SHOP Bob's \"1\"",
+                        "  status      up",
+                        "  address     Bob's \"1\".example, 10.0.0.1, port 8080",
+                        "  registered  Ns ago",
+                        "  lease       renewed Ns ago, ends in Ns",
+                        "  metadata    note=?[2Ja?b");
+        assertThat(shown.code()).isZero();
     }
 
     @Test
     void an_override_and_the_registered_status_are_both_shown() {
-            node.register(Instances.up("SHOP", "s-1"));
-            node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
-                    .expect(204);
+        node.register(Instances.up("SHOP", "s-1"));
+        node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
+                .expect(204);
 
-            CommandRun shown = run("get", "SHOP", "s-1");
-            CommandRun json = run("get", "SHOP", "s-1", "--json");
+        CommandRun shown = run("get", "SHOP", "s-1");
+        CommandRun json = run("get", "SHOP", "s-1", "--json");
 
-            assertThat(shown.out())
-                    .contains("  status      out of service: an operator set out of service, the instance says up");
-            assertThat(json.json().path("stated").asText())
-                    .isEqualTo("UP");
+        assertThat(shown.out())
+                .contains("  status      out of service: an operator set out of service, the instance says up");
+        assertThat(json.json().path("stated").asText()).isEqualTo("UP");
     }
 
     @Test
     void json_escapes_the_controls_that_its_syntax_permits() {
-            String sent = "\u009b31m\u007f\u202e";
-            node.register(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent)));
+        String sent = "\u009b31m\u007f\u202e";
+        node.register(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent)));
 
-            String printed = run("get", "SHOP", "s-1", "--json")
-                    .out();
+        String printed = run("get", "SHOP", "s-1", "--json").out();
 
-            assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
-            assertThat(JsonText.read(printed).findValue("a").asText())
-                    .isEqualTo(sent);
+        assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
+        assertThat(JsonText.read(printed).findValue("a").asText()).isEqualTo(sent);
     }
 
     @ParameterizedTest
@@ -79,11 +74,10 @@ class GetCommandTest {
                 "SHOP|' '|2|no instance can have this name: Missing instanceId"
             })
     void an_unknown_or_impossible_name_is_explained(String app, String id, int code, String message) {
-            node.register(Instances.up("SHOP", "s-1"));
+        node.register(Instances.up("SHOP", "s-1"));
 
-            CommandRun run = run("get", app, id).expect(code);
+        CommandRun run = run("get", app, id).expect(code);
 
-            assertThat(run.err().lines()).containsExactly("rollcall: " + message);
-            
+        assertThat(run.err().lines()).containsExactly("rollcall: " + message);
     }
 }

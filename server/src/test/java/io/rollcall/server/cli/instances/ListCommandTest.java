@@ -1,17 +1,15 @@
 package io.rollcall.server.cli.instances;
 
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
-import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +18,7 @@ class ListCommandTest {
     @AutoClose
     private final LocalNode node = new LocalNode();
 
-    private void register( String app, String id, InstanceStatus status) {
+    private void register(String app, String id, InstanceStatus status) {
         node.register(Instances.up(app, id).withStatus(status));
     }
 
@@ -30,38 +28,38 @@ class ListCommandTest {
 
     @Test
     void applications_are_listed_with_their_statuses_in_words() {
-            CommandRun empty = run("ls");
-            register("SHOP", "s-1", InstanceStatus.UP);
-            register("SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
-            register("CART", "c-1", InstanceStatus.DOWN);
+        CommandRun empty = run("ls");
+        register("SHOP", "s-1", InstanceStatus.UP);
+        register("SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
+        register("CART", "c-1", InstanceStatus.DOWN);
 
-            CommandRun listed = run("ls");
+        CommandRun listed = run("ls");
 
-            assertThat(empty.out().lines()).containsExactly("No instance is registered.");
-            assertThat(listed.out().lines())
-                    .containsExactly(
-                            "APPLICATION  INSTANCES  STATUS",
-                            "CART         1          1 down",
-                            "SHOP         2          1 up, 1 out of service");
-            assertThat(listed.code()).isZero();
+        assertThat(empty.out().lines()).containsExactly("No instance is registered.");
+        assertThat(listed.out().lines())
+                .containsExactly(
+                        "APPLICATION  INSTANCES  STATUS",
+                        "CART         1          1 down",
+                        "SHOP         2          1 up, 1 out of service");
+        assertThat(listed.code()).isZero();
     }
 
     @Test
     void instances_are_listed_for_a_name_in_any_letter_case_with_spaces_and_quotes() {
-            register("BOB'S \"SHOP\"", "s 1%2F", InstanceStatus.STARTING);
+        register("BOB'S \"SHOP\"", "s 1%2F", InstanceStatus.STARTING);
 
-            CommandRun listed = CommandRun.of("ls", "bob's \"Shop\"", "--at", node.serviceUrl());
+        CommandRun listed = CommandRun.of("ls", "bob's \"Shop\"", "--at", node.serviceUrl());
 
-            assertThat(listed.out().lines())
-                    .containsExactly(
-                            "INSTANCE  STATUS    ADDRESS        RENEWED", "s 1%2F    starting  10.0.0.1:8080  0s ago");
+        assertThat(listed.out().lines())
+                .containsExactly(
+                        "INSTANCE  STATUS    ADDRESS        RENEWED", "s 1%2F    starting  10.0.0.1:8080  0s ago");
     }
 
     @Test
     void an_ipv6_address_has_brackets_before_its_port() {
-            node.register(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true)));
+        node.register(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true)));
 
-            assertThat(run("ls", "six").out()).contains("  [2001:db8::2]:8080  ");
+        assertThat(run("ls", "six").out()).contains("  [2001:db8::2]:8080  ");
     }
 
     @ParameterizedTest
@@ -72,33 +70,29 @@ class ListCommandTest {
 
     @Test
     void json_is_one_document() {
-            register("SHOP", "s-1", InstanceStatus.UP);
+        register("SHOP", "s-1", InstanceStatus.UP);
 
-            CommandRun all = run("ls", "--json");
-            CommandRun one = run("ls", "SHOP", "--json");
+        CommandRun all = run("ls", "--json");
+        CommandRun one = run("ls", "SHOP", "--json");
 
-            assertThat(all.json().path("instances").asInt())
-                    .isEqualTo(1);
-            assertThat(one.json()
-                            .at("/instances/0/id")
-                            .asText())
-                    .isEqualTo("s-1");
-            assertThat(all.err() + one.err()).isEmpty();
+        assertThat(all.json().path("instances").asInt()).isEqualTo(1);
+        assertThat(one.json().at("/instances/0/id").asText()).isEqualTo("s-1");
+        assertThat(all.err() + one.err()).isEmpty();
     }
 
     @Test
     void an_unknown_application_ends_with_1_and_the_name_that_was_meant() {
-            register("ORDERS", "o-1", InstanceStatus.UP);
+        register("ORDERS", "o-1", InstanceStatus.UP);
 
-            CommandRun near = run("ls", "ODERS");
-            CommandRun far = run("ls", "X\u202e", "--json");
+        CommandRun near = run("ls", "ODERS");
+        CommandRun far = run("ls", "X\u202e", "--json");
 
-            assertThat(near.code()).isEqualTo(1);
-            assertThat(near.err().lines())
-                    .containsExactly("rollcall: no instance of ODERS is registered; did you mean ORDERS?");
-            assertThat(far.code()).isEqualTo(1);
-            assertThat(far.out()).isEmpty();
-            assertThat(far.err().lines())
-                    .containsExactly("rollcall: no instance of X? is registered; rollcall ls lists what is");
+        assertThat(near.code()).isEqualTo(1);
+        assertThat(near.err().lines())
+                .containsExactly("rollcall: no instance of ODERS is registered; did you mean ORDERS?");
+        assertThat(far.code()).isEqualTo(1);
+        assertThat(far.out()).isEmpty();
+        assertThat(far.err().lines())
+                .containsExactly("rollcall: no instance of X? is registered; rollcall ls lists what is");
     }
 }

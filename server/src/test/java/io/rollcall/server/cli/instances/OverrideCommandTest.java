@@ -1,14 +1,14 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.client.model.InstanceKey;
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,51 +19,48 @@ class OverrideCommandTest {
     @AutoClose
     private final LocalNode node = new LocalNode();
 
-
     private CommandRun run(String... command) {
- return CommandRun.of(List.of(command), "--at", node.url());
- }
+        return CommandRun.of(List.of(command), "--at", node.url());
+    }
 
-private InstanceStatus status() {
-return node.held(new InstanceKey("SHOP", ID)).status();
-}
+    private InstanceStatus status() {
+        return node.held(new InstanceKey("SHOP", ID)).status();
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"out-of-service", "OUT_OF_SERVICE", " Out of service"})
     void a_status_is_set_in_any_spelling_and_removed_at_once(String typed) {
-            node.register(Instances.up("SHOP", ID));
+        node.register(Instances.up("SHOP", ID));
 
-            CommandRun set = run("override", "shop", ID, typed);
-            InstanceStatus between = status();
-            CommandRun removed = run("override", "shop", ID, "none");
+        CommandRun set = run("override", "shop", ID, typed);
+        InstanceStatus between = status();
+        CommandRun removed = run("override", "shop", ID, "none");
 
-            assertThat(set.out().strip())
-                    .isEqualTo("SHOP " + ID + " is out of service now. To undo this, set the status none.");
-            assertThat(between).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, as it says itself.");
-            assertThat(status()).isEqualTo(InstanceStatus.UP);
+        assertThat(set.out().strip())
+                .isEqualTo("SHOP " + ID + " is out of service now. To undo this, set the status none.");
+        assertThat(between).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, as it says itself.");
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
-
-    
 
     @Test
     void an_instance_that_was_down_under_the_override_must_register_again() {
-            node.register(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN));
-            run("override", "shop", ID, "out-of-service");
+        node.register(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN));
+        run("override", "shop", ID, "out-of-service");
 
-            CommandRun removed = run("override", "shop", ID, "none");
+        CommandRun removed = run("override", "shop", ID, "none");
 
-            assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
-            assertThat(status()).isEqualTo(InstanceStatus.UNKNOWN);
+        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
+        assertThat(status()).isEqualTo(InstanceStatus.UNKNOWN);
     }
 
     @Test
     void another_status_or_an_unknown_instance_changes_nothing() {
-            node.register(Instances.up("SHOP", ID));
+        node.register(Instances.up("SHOP", ID));
 
-            run("override", "SHOP", ID, "offline").expectFailure(2, "'offline'", "out-of-service");
-run("override", "SHOP", "other", "down").expectFailure(1, "SHOP has no instance other");
+        run("override", "SHOP", ID, "offline").expectFailure(2, "'offline'", "out-of-service");
+        run("override", "SHOP", "other", "down").expectFailure(1, "SHOP has no instance other");
 
-            assertThat(status()).isEqualTo(InstanceStatus.UP);
+        assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
 }

@@ -1,10 +1,9 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.node.LocalNode;
@@ -55,14 +54,16 @@ class RegisterCommandTest {
             try (TestProcess command = register(url, 8_000, "--metadata", "zone=a=b", "--host", "localhost")) {
                 Eventually.until(() -> isRegistered(node));
 
-                Instance shown = node.held(new InstanceKey("SHOP", "s 1")).encoded().instance();
-assertThat(shown.metadata()).containsEntry("zone", "a=b");
-assertThat(shown.hostName()).isEqualTo("localhost");
+                Instance shown =
+                        node.held(new InstanceKey("SHOP", "s 1")).encoded().instance();
+                assertThat(shown.metadata()).containsEntry("zone", "a=b");
+                assertThat(shown.hostName()).isEqualTo("localhost");
                 assertThat(command.stop()).isZero();
                 assertThat(isRegistered(node)).isFalse();
             }
             String other = node.url().replace("//", "//other:" + AccessList.secret("other") + "@");
-            CommandRun.of("register", "shop", "--id", "s", "--port", "1", "--at", other).expectFailure(1, "'other' may not register SHOP");
+            CommandRun.of("register", "shop", "--id", "s", "--port", "1", "--at", other)
+                    .expectFailure(1, "'other' may not register SHOP");
         }
     }
 
@@ -167,7 +168,7 @@ assertThat(shown.hostName()).isEqualTo("localhost");
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
         try (LocalNode node = new LocalNode()) {
-CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1)).expectFailure(2, message);
+            CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1)).expectFailure(2, message);
         }
     }
 }

@@ -1,10 +1,8 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.testkit.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
@@ -12,6 +10,7 @@ import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;

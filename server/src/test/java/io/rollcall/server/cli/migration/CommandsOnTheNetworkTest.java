@@ -1,11 +1,10 @@
 package io.rollcall.server.cli.migration;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.getAllServeEvents;
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
+import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
+import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import io.rollcall.server.Main;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.TestProcess;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @WireMockTest
 class CommandsOnTheNetworkTest {
-    
 
     @ParameterizedTest
     @ValueSource(
@@ -34,9 +32,10 @@ class CommandsOnTheNetworkTest {
                 "diff UNDERSCORED NODE",
                 "raft status --at NODE"
             })
-    void a_command_ignores_the_proxy_of_the_jvm(String arguments, @TempDir Path folder, WireMockRuntimeInfo proxy) throws IOException {
+    void a_command_ignores_the_proxy_of_the_jvm(String arguments, @TempDir Path folder, WireMockRuntimeInfo proxy)
+            throws IOException {
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 shop_registry_1\n");
-        
+
         try (LocalNode node = LocalNode.inRealTime()) {
             List<String> command = new ArrayList<>(List.of(
                     "-Dhttp.proxyHost=127.0.0.1",

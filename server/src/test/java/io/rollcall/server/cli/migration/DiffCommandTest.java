@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.migration;
 
-import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static io.rollcall.server.cli.migration.Listings.shown;
 import static io.rollcall.server.cli.migration.Listings.up;
@@ -12,7 +11,6 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.testkit.JsonText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -23,8 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,10 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiffCommandTest {
     @AutoClose
-private final LocalNode ours = LocalNode.inRealTime();
+    private final LocalNode ours = LocalNode.inRealTime();
 
-@AutoClose
-private final ListingServer theirs = new ListingServer();
+    @AutoClose
+    private final ListingServer theirs = new ListingServer();
 
     /** Events of a watch, one for each second. */
     private final Queue<Runnable> seconds = new ArrayDeque<>();
@@ -52,8 +49,6 @@ private final ListingServer theirs = new ListingServer();
     void start() {
         ours.register(up("ORDERS", "o-1"));
     }
-
-    
 
     @BeforeEach
     void reset() {

@@ -1,8 +1,5 @@
 package io.rollcall.server.cli.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.testkit.Ports;
-import org.junit.jupiter.api.BeforeEach;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -13,6 +10,7 @@ import static io.rollcall.server.cli.migration.Listings.shown;
 import static io.rollcall.server.cli.migration.Listings.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
@@ -21,13 +19,14 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Ports;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which instances {@code rollcall import} copies, and what it prints. */
@@ -41,12 +40,12 @@ class ImportCommandTest {
     private final LocalNode node = LocalNode.inRealTime();
 
     @BeforeEach
-void forget() {
-old.mock.resetAll();
-}
+    void forget() {
+        old.mock.resetAll();
+    }
 
-private CommandRun bring(String... options) {
-return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()), options);
+    private CommandRun bring(String... options) {
+        return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()), options);
     }
 
     private Instance instance(String app, String id) {
@@ -68,7 +67,7 @@ return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()),
                 .contains("from: " + old.url() + " has 20 instances of 3 applications")
                 .contains("20 instances came over, 0 were there alike, 0 were left, 0 did not come.")
                 .contains("Each lives for one lease now, 90 s, unless its client comes");
-        CommandRun diff = CommandRun.of("diff", old.url(), node.url()).expect(0);
+        CommandRun.of("diff", old.url(), node.url()).expect(0);
     }
 
     @Test
@@ -171,7 +170,8 @@ return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()),
     void a_dry_run_without_a_target_reads_only_the_source() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run").expect(0);
+        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run")
+                .expect(0);
 
         assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
     }
@@ -208,7 +208,8 @@ return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()),
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));
 
-            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url()).expect(2);
+            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url())
+                    .expect(2);
 
             assertThat(run.err())
                     .contains("rollcall: " + small.url() + "/ cannot answer now (503)")
@@ -247,7 +248,12 @@ return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()),
         old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(401)));
 
         CommandRun run = CommandRun.withoutPauses(
-                "import", "--from", old.url("/source/"), "--to", "http://anna:geheim@127.0.0.1:" + old.mock.port()).expect(2);
+                        "import",
+                        "--from",
+                        old.url("/source/"),
+                        "--to",
+                        "http://anna:geheim@127.0.0.1:" + old.mock.port())
+                .expect(2);
 
         assertThat(run.err())
                 .contains("does not take this name and password (401)", "0 of 1 were imported")
@@ -261,16 +267,18 @@ return CommandRun.of(List.of("import", "--from", old.url(), "--to", node.url()),
 
         String closed = "http://127.0.0.1:" + Ports.free() + "/";
 
-CommandRun.withoutPauses("import", "--from", closed, "--to", node.url()).expectFailure(2, "cannot connect to " + closed);
-CommandRun.withoutPauses("import", "--from", old.url(), "--to", closed).expectFailure(2, "cannot connect to " + closed);
-CommandRun.withoutPauses("import").expectFailure(2, "--from");
+        CommandRun.withoutPauses("import", "--from", closed, "--to", node.url())
+                .expectFailure(2, "cannot connect to " + closed);
+        CommandRun.withoutPauses("import", "--from", old.url(), "--to", closed)
+                .expectFailure(2, "cannot connect to " + closed);
+        CommandRun.withoutPauses("import").expectFailure(2, "--from");
     }
 
     @Test
     void names_that_need_url_encoding_are_imported() {
         old.lists(shown(instance("MY APP+Ü", "host:8080:x y%2Fz")), shown(instance("A?B#C", "ü")));
 
-        CommandRun run = bring().expect(0);
+        bring().expect(0);
 
         assertThat(node.find("MY APP+Ü", "host:8080:x y%2Fz")).isNotNull();
         assertThat(node.find("A?B#C", "ü")).isNotNull();

@@ -62,8 +62,7 @@ class InstanceWarningsTest {
 
     @Test
     void an_instance_that_is_listed_twice_gives_one_warning() {
-        assertThat(only(up("ORDERS", "o"), up("ORDERS", "o")))
-                .contains("listed twice");
+        assertThat(only(up("ORDERS", "o"), up("ORDERS", "o"))).contains("listed twice");
     }
 
     @ParameterizedTest

@@ -1,7 +1,5 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.testkit.Ports;
-import org.junit.jupiter.api.BeforeEach;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -19,10 +17,12 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.testkit.Gzip;
+import io.rollcall.testkit.Ports;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,11 +38,11 @@ class ListingReaderTest {
     private static final ListingServer server = new ListingServer();
 
     @BeforeEach
-void forget() {
-server.mock.resetAll();
-}
+    void forget() {
+        server.mock.resetAll();
+    }
 
-private void answers(ResponseDefinitionBuilder answer) {
+    private void answers(ResponseDefinitionBuilder answer) {
         server.mock.stubFor(any(anyUrl()).willReturn(answer));
     }
 
@@ -210,8 +210,6 @@ private void answers(ResponseDefinitionBuilder answer) {
 
     @Test
     void a_refused_connection_is_reported() {
-        
-
         assertThatThrownBy(() -> read("http://127.0.0.1:" + Ports.free()))
                 .hasMessageContainingAll("cannot connect", "does it run");
         assertThatThrownBy(() -> read("http://no-such-host.invalid:8761")).hasMessageContaining("is its name right?");

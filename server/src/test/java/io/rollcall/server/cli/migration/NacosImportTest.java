@@ -1,7 +1,5 @@
 package io.rollcall.server.cli.migration;
 
-import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -20,15 +18,11 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.testkit.Instances;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,11 +33,10 @@ class NacosImportTest {
             "{'ip':'10.0.0.1','port':80,'weight':2.0,'clusterName':'DEFAULT','metadata':{'v':'7'}}";
     private static final String DATABASE = "{'ip':'10.0.0.2','port':5432,'ephemeral':false,'clusterName':'east'}";
 
-    
-@AutoClose
-private static final ListingServer server = new ListingServer();
+    @AutoClose
+    private static final ListingServer server = new ListingServer();
 
-private static final WireMockServer nacos = server.mock;
+    private static final WireMockServer nacos = server.mock;
 
     @BeforeEach
     void forget() {
@@ -108,7 +101,7 @@ private static final WireMockServer nacos = server.mock;
         hasShop(WEB);
         try (LocalNode node = new LocalNode()) {
             node.register(Instance.of("SHOP", "shop-1", "shop.example", "10.0.0.1", new Port(80, true))
-                            .withMetadata(Map.of("v", "8", "nacos.weight", "2")));
+                    .withMetadata(Map.of("v", "8", "nacos.weight", "2")));
 
             assertThat(CommandRun.of("import", "--from", url(), "--to", node.url())
                             .out())

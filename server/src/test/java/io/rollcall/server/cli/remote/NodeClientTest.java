@@ -1,19 +1,13 @@
 package io.rollcall.server.cli.remote;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
-import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AutoClose;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
@@ -25,12 +19,18 @@ import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TlsMock;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the options that all commands share, mostly with the command {@code ls}. */
 class NodeClientTest {
@@ -48,14 +48,17 @@ class NodeClientTest {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         mock = TlsMock.start(authority.issue("node"));
         trusted = authority.certificate().toString();
-        credentialsFile = Files.writeString(folder.resolve("a$$b${user.name}"), "ops:geheim\r\n").toString();
+        credentialsFile = Files.writeString(folder.resolve("a$$b${user.name}"), "ops:geheim\r\n")
+                .toString();
         tlsAddress = "127.0.0.1:" + mock.httpsPort();
     }
 
     @BeforeEach
     void answerOnlyWithCredentials() {
         mock.resetAll();
-        mock.stubFor(get(anyUrl()).withHeader("Authorization", equalTo(BASIC)).willReturn(okJson("{\"state\":\"RUNNING\"}")));
+        mock.stubFor(get(anyUrl())
+                .withHeader("Authorization", equalTo(BASIC))
+                .willReturn(okJson("{\"state\":\"RUNNING\"}")));
     }
 
     private static CommandRun ask(ResponseDefinitionBuilder answer, String more) {
@@ -68,29 +71,31 @@ class NodeClientTest {
         String closed = "http://127.0.0.1:" + Ports.free();
         try (LocalNode node = new LocalNode()) {
             CommandRun.of("ls", "--at", closed + ", " + node.url()).expect(0);
-            ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url()).expect(0);
+            ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url())
+                    .expect(0);
         }
-        CommandRun.of("ls", "--at", closed).expectFailure( 2, "cannot connect to " + closed, "does it run");
+        CommandRun.of("ls", "--at", closed).expectFailure(2, "cannot connect to " + closed, "does it run");
     }
 
     @Test
     void an_answer_that_is_not_of_a_rollcall_node_says_nothing_about_a_name() {
-        ask(ok("<html>"), "").expectFailure( 2, "no JSON: is it a Rollcall node, and its URL right?");
-        ask(jsonResponse("{\"error\":\"Not Found\"}", 404), "").expectFailure( 2, "404: is it a Rollcall node");
-        ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), "").expectFailure( 2, "cannot answer now: it?starts");
+        ask(ok("<html>"), "").expectFailure(2, "no JSON: is it a Rollcall node, and its URL right?");
+        ask(jsonResponse("{\"error\":\"Not Found\"}", 404), "").expectFailure(2, "404: is it a Rollcall node");
+        ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), "").expectFailure(2, "cannot answer now: it?starts");
     }
 
     @Test
     void a_url_may_lack_its_scheme_and_must_not_have_another_path() {
         try (LocalNode node = new LocalNode()) {
             CommandRun.of("ls", "--at", "127.0.0.1:" + node.port()).expect(0);
-            CommandRun.of("ls", "--at", node.url() + "/registry").expectFailure( 2, "404: is it", "its URL right?");
+            CommandRun.of("ls", "--at", node.url() + "/registry").expectFailure(2, "404: is it", "its URL right?");
         }
     }
 
     @Test
     void credentials_are_not_sent_in_plain_text_to_a_url_without_a_scheme() {
-        CommandRun.of("ls", "--at", tlsAddress, "--credentials-file", credentialsFile, "--trusted-file", trusted).expect(0);
+        CommandRun.of("ls", "--at", tlsAddress, "--credentials-file", credentialsFile, "--trusted-file", trusted)
+                .expect(0);
     }
 
     @Test
@@ -99,7 +104,8 @@ class NodeClientTest {
         String login = "https://ops:geheim@" + tlsAddress;
 
         CommandRun byUrl = CommandRun.of(status, login, "--trusted-file", trusted);
-        CommandRun byFile = CommandRun.of(status, "https://" + tlsAddress, "--trusted-file", trusted, "--credentials-file", credentialsFile);
+        CommandRun byFile = CommandRun.of(
+                status, "https://" + tlsAddress, "--trusted-file", trusted, "--credentials-file", credentialsFile);
         CommandRun untrusting = CommandRun.of(status, login);
 
         assertThat(byUrl.out()).contains("RUNNING");
@@ -120,13 +126,14 @@ class NodeClientTest {
 
         CommandRun.of(variables, "ls").expect(0);
         CommandRun.of(variables, "raft", "status").expect(0);
-        CommandRun.of(variables, "raft", "snapshot", "--at", closed).expectFailure(2, "cannot connect to " + closed.replace("//", "//***@"));
+        CommandRun.of(variables, "raft", "snapshot", "--at", closed)
+                .expectFailure(2, "cannot connect to " + closed.replace("//", "//***@"));
     }
 
     @Test
     void a_message_names_the_variable_that_is_wrong_and_an_empty_one_is_not_set() {
         for (String name : List.of("ROLLCALL_AT", "ROLLCALL_TRUSTED_FILE", "ROLLCALL_CREDENTIALS_FILE")) {
-            CommandRun.of(Map.of(name, ","), "ls").expectFailure( 2, name);
+            CommandRun.of(Map.of(name, ","), "ls").expectFailure(2, name);
         }
         try (LocalNode node = new LocalNode()) {
             Map<String, String> variables = Map.of("ROLLCALL_AT", node.url(), "ROLLCALL_TRUSTED_FILE", "");
@@ -186,8 +193,8 @@ class NodeClientTest {
 
     @Test
     void a_list_without_a_node_is_refused() {
-        CommandRun.of("ls", "--at", " , ").expectFailure( 2, "--at names no node", "http://127.0.0.1:8761");
-        CommandRun.of("ls", "--at", "ops:secret@localhost:8761").expectFailure( 2, "--at", "http://");
+        CommandRun.of("ls", "--at", " , ").expectFailure(2, "--at names no node", "http://127.0.0.1:8761");
+        CommandRun.of("ls", "--at", "ops:secret@localhost:8761").expectFailure(2, "--at", "http://");
     }
 
     @Test
@@ -198,10 +205,12 @@ class NodeClientTest {
         try (LocalNode node = new LocalNode("access.file=" + access.path())) {
             String url = node.url();
 
-            CommandRun.of("ls", "--at", url, "--credentials-file", file.toString()).expect(0);
-            CommandRun.of("ls", "--at", url.replace("//", "//" + credentials + "@")).expect(0);
-            CommandRun.of("ls", "--at", url).expectFailure( 1, "this registry asks who calls", "--credentials-file");
-            CommandRun.of("ls", "--at", url.replace("//", "//ops:no@")).expectFailure( 1, "not known here");
+            CommandRun.of("ls", "--at", url, "--credentials-file", file.toString())
+                    .expect(0);
+            CommandRun.of("ls", "--at", url.replace("//", "//" + credentials + "@"))
+                    .expect(0);
+            CommandRun.of("ls", "--at", url).expectFailure(1, "this registry asks who calls", "--credentials-file");
+            CommandRun.of("ls", "--at", url.replace("//", "//ops:no@")).expectFailure(1, "not known here");
         }
     }
 }

@@ -3,16 +3,15 @@ package io.rollcall.server.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
-import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class ConfigCommandTest {
     @Test
     void json_has_every_setting_with_its_source_and_no_password() {
-        CommandRun run = CommandRun.of("config", "--json", "--eureka-peers", "http://u:secret@eureka:8761/eureka/").expect(0);
+        CommandRun run = CommandRun.of("config", "--json", "--eureka-peers", "http://u:secret@eureka:8761/eureka/")
+                .expect(0);
 
         JsonNode settings = run.json();
         assertThat(settings).hasSize(Features.KEYS.all().size());

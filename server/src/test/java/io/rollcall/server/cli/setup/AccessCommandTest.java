@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.setup;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
@@ -17,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +34,8 @@ class AccessCommandTest {
     }
 
     private CommandRun access(String... arguments) {
-        return CommandRun.of(Stream.concat(Stream.of("access"), Stream.of(arguments)).toList(), "--file", file().toString());
+        return CommandRun.of(
+                Stream.concat(Stream.of("access"), Stream.of(arguments)).toList(), "--file", file().toString());
     }
 
     private List<Secret> secrets() {
@@ -123,8 +123,10 @@ class AccessCommandTest {
 
     @Test
     void a_path_that_cannot_exist_is_an_error_of_one_line() {
-        CommandRun.of("access", "list", "--file", "a\0b").expectFailure(2, "a\0b");
-}
+        CommandRun run = CommandRun.of("access", "list", "--file", "a\0b").expect(2);
+
+        assertThat(run.err()).hasLineCount(1).startsWith("rollcall: ").contains("a\0b");
+    }
 
     @ParameterizedTest
     @CsvSource(

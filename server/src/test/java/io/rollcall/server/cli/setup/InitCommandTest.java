@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.setup;
 
-import io.rollcall.server.cli.CommandProcess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.CommandProcess;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.testkit.Eventually;
@@ -20,7 +20,6 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,8 @@ class InitCommandTest {
     @BeforeAll
     static void createCluster(@TempDir Path shared) {
         cluster = shared.resolve("secured");
-        run = init(cluster, "a=Registry-1.Example.org.,10.0.0.5", "b=[2001:db8::6]:9000", "c=10.0.0.7").expect(0);
+        run = init(cluster, "a=Registry-1.Example.org.,10.0.0.5", "b=[2001:db8::6]:9000", "c=10.0.0.7")
+                .expect(0);
     }
 
     private static CommandRun init(Path folder, String... arguments) {
@@ -140,7 +140,7 @@ class InitCommandTest {
         Path own = folder.resolve("secured");
         init(own, "a=10.0.0.5").expect(0);
 
-        CommandRun renewed = init(own, "--renew", "a=10.0.0.9").expect(0);
+        init(own, "--renew", "a=10.0.0.9").expect(0);
 
         Path certificate = in(own).stream()
                 .filter(file -> file.toString().matches(".*/renewed-[0-9-]+/a/certificate.pem"))
@@ -307,7 +307,8 @@ class InitCommandTest {
 
     @Test
     void a_run_that_is_stopped_leaves_nothing() throws IOException {
-        try (TestProcess process = CommandProcess.start("init", "--folder", folder.resolve("secured").toString(), "a=10.0.0.5")) {
+        try (TestProcess process = CommandProcess.start(
+                "init", "--folder", folder.resolve("secured").toString(), "a=10.0.0.5")) {
             Eventually.until("the first key", () -> in(folder).size() > 2);
             process.signal("TERM");
             process.awaitEnd(Duration.ofSeconds(30));

@@ -4,7 +4,6 @@ import static io.rollcall.server.cli.doctor.NodeReports.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
@@ -20,9 +19,7 @@ import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.testkit.Instances;
-import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.Ports;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +88,7 @@ class WhyCommandTest {
                             "All about one instance: rollcall why SHOP ID");
             assertThat(mistyped.out()).contains("did you mean SHOP?");
             assertThat(gone.code()).isEqualTo(1);
-            assertThat(gone.json().path("events").findValuesAsText("id"))
-                    .containsExactly("s-1", "s-2", "s-2", "s-1");
+            assertThat(gone.json().path("events").findValuesAsText("id")).containsExactly("s-1", "s-2", "s-2", "s-1");
         }
     }
 

@@ -69,7 +69,8 @@ class LoginTokensTest {
             String start = token.substring(0, length);
             assertThat(node.owner(NACOS, start, file(LINE))).isNull();
             if (length < signature) {
-                assertThat(node.owner(NACOS, start + token.substring(signature), file(LINE))).isNull();
+                assertThat(node.owner(NACOS, start + token.substring(signature), file(LINE)))
+                        .isNull();
             }
         }
     }
@@ -79,8 +80,10 @@ class LoginTokensTest {
         LoginTokens swapped = ofCluster("two", "one");
 
         assertThat(swapped.owner(NACOS, token, file(LINE))).isNotNull();
-        assertThat(ofCluster("one", "two").owner(NACOS, swapped.issue(NACOS, LINE), file(LINE))).isNotNull();
-        assertThat(ofCluster("two").owner(NACOS, swapped.issue(NACOS, LINE), file(LINE))).isNotNull();
+        assertThat(ofCluster("one", "two").owner(NACOS, swapped.issue(NACOS, LINE), file(LINE)))
+                .isNotNull();
+        assertThat(ofCluster("two").owner(NACOS, swapped.issue(NACOS, LINE), file(LINE)))
+                .isNotNull();
         assertThat(ofCluster("two").owner(NACOS, token, file(LINE))).isNull();
     }
 

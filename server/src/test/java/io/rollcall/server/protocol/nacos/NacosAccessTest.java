@@ -1,12 +1,12 @@
 package io.rollcall.server.protocol.nacos;
 
-import io.rollcall.server.process.RollcallProcess;
 import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
 import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.TestAuthority;
@@ -78,7 +78,11 @@ class NacosAccessTest {
 
     @Test
     void a_token_opens_only_the_protocol_that_issued_it() {
-        String ofPage = node.local.get("/page/token", "Authorization", AccessList.basic("shop")).json().path("token").asText();
+        String ofPage = node.local
+                .get("/page/token", "Authorization", AccessList.basic("shop"))
+                .json()
+                .path("token")
+                .asText();
         String ofNacos = token(node, "shop");
 
         node.get("/ns/service/list?accessToken=" + ofNacos).expect(200);
@@ -163,7 +167,9 @@ class NacosAccessTest {
         TestIdentity identity = authority.issue("node");
         String token = token(node, "shop");
         try (NacosNode secured = new NacosNode(
-                        "access.file=" + access.path(), clusterSecret, "tls.key-file=" + identity.key(),
+                        "access.file=" + access.path(),
+                        clusterSecret,
+                        "tls.key-file=" + identity.key(),
                         "tls.certificates-file=" + identity.certificate());
                 GrpcClient client = new GrpcClient(
                         secured.port(),

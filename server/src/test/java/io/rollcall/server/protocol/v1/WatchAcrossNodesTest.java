@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,6 +26,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -160,7 +160,8 @@ class WatchAcrossNodesTest {
     void a_watcher_that_is_ahead_of_its_new_node_waits_for_that_node() {
         register(0, "SHOP", "shop-0");
 
-        assertThat(IntStream.rangeClosed(1, 5).anyMatch(this::getsChangesAtNodeThatLacks)).isTrue();
+        assertThat(IntStream.rangeClosed(1, 5).anyMatch(this::getsChangesAtNodeThatLacks))
+                .isTrue();
     }
 
     private boolean getsChangesAtNodeThatLacks(int number) {

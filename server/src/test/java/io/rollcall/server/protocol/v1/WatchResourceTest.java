@@ -176,9 +176,9 @@ class WatchResourceTest {
         CompletableFuture<HttpAnswer> idle = CompletableFuture.supplyAsync(() -> poll(since + "&wait=60s"));
         Eventually.until(() -> node.watches.watchers() == 1);
         // Real time counts too, so this stays well below the wait, and above its default.
-node.pass(Duration.ofSeconds(31));
-assertThat(idle).isNotDone();
-node.pass(Duration.ofSeconds(29));
+        node.pass(Duration.ofSeconds(31));
+        assertThat(idle).isNotDone();
+        node.pass(Duration.ofSeconds(29));
         JsonNode nothing = idle.join().json();
         Eventually.until(() -> node.watches.watchers() == 0);
         assertThat(nothing.path("snapshot").asBoolean()).isFalse();

@@ -1,11 +1,11 @@
 package io.rollcall.server.platform.http.guard;
 
-import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
+import io.rollcall.server.platform.access.LoginTokens;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import io.rollcall.server.platform.access.LoginTokens;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.config.Config;
@@ -15,11 +15,8 @@ import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
 import io.rollcall.server.registry.Caller;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Base64;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who a Nacos client is, by the access file and the rules for TLS. The registry checks its rights. Thread-safe. */
@@ -44,8 +41,6 @@ public final class Logins {
 
     /** A client that may send requests. An anonymous one has no line of the access file. */
     public record Login(Caller caller, AccessFile.@Nullable Entry line) {}
-
-    
 
     /** A node without an access file has no {@code access}, and admits all clients. */
     public Logins(Config config, @Nullable AccessControl access) {

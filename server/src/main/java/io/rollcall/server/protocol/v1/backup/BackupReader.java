@@ -101,8 +101,8 @@ public final class BackupReader {
             throw new IOException("it is not a file that 'rollcall snapshot save' wrote");
         }
         if (format != FORMAT) {
-            throw new IOException("it has format " + format + ", and this version of Rollcall reads format "
-                    + FORMAT + ": use the version that wrote it, or a later one");
+            throw new IOException("it has format " + format + ", and this version of Rollcall reads format " + FORMAT
+                    + ": use the version that wrote it, or a later one");
         }
         try {
             return new Head(

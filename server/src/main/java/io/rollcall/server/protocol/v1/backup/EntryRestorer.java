@@ -1,13 +1,13 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import io.rollcall.server.protocol.v1.document.RestoreDocument.Left;
-import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
+import io.rollcall.server.protocol.v1.document.RestoreDocument.Left;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
@@ -29,7 +29,11 @@ import java.util.function.Function;
  * caller looked at it stays as it is.
  */
 public record EntryRestorer(Registry registry, Caller caller) {
-    /** @param failure why the store does not accept more now; empty if it has answered for all entries */
+    /**
+     * The result of restoring some entries.
+     *
+     * @param failure why the store does not accept more now; empty if it has answered for all entries
+     */
     public record Report(RestoreDocument result, Optional<Outcome.Refused> failure) {}
 
     /** Restores entries. The version of each is that of the entry which it replaces, or 0 if there must be none. */

@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.protocol.ClusterReport;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +31,7 @@ public record ClusterDocument(
         @Nullable Integer roomForInstances,
         List<String> warnings,
         Map<String, Long> counters) {
-
     public record Mesh(boolean whole, String summary, List<ClusterReport.Missing> missing) {}
-
-    
 
     public record Node(
             String name,
@@ -58,8 +55,6 @@ public record ClusterDocument(
             Map<String, ClusterView.Traffic> traffic) {}
 
     public record Digest(@Nullable Long millisAgo, @Nullable String result) {}
-
-    
 
     /** The setting {@code peers} or {@code eureka-peers}. */
     public record Configuration(String setBy, List<Source> entries) {}

@@ -1,11 +1,10 @@
 package io.rollcall.server.protocol.v1.document;
 
-import java.util.Optional;
-import jakarta.ws.rs.core.Response;
-import io.rollcall.server.registry.watch.DeliveryTracker;
-import io.rollcall.replication.wire.PeerAnswer.Watching;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rollcall.replication.wire.PeerAnswer.Watching;
+import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.util.List;
+import java.util.Optional;
 
 /** The answer to a drain request: the clients of each node, and how many still lack the change. */
 public record DrainDocument(
@@ -15,7 +14,6 @@ public record DrainDocument(
         int pollers,
         long slowestPollMillis,
         List<Node> nodes) {
-
     public record Node(String name, String state, int watchers, int behind, int pollers) {}
 
     /** Sums up what the nodes say. */
@@ -37,8 +35,7 @@ public record DrainDocument(
     }
 
     private static Node node(String name, Optional<Watching> answer) {
-        return answer.map(said -> new Node(
-                        name, said.state().name(), said.watchers(), said.behind(), said.pollers()))
+        return answer.map(said -> new Node(name, said.state().name(), said.watchers(), said.behind(), said.pollers()))
                 .orElseGet(() -> new Node(name, "UNANSWERED", 0, 0, 0));
     }
 }

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.document;
 
-import io.rollcall.raft.model.StoreStatus;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.rollcall.raft.model.StoreStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,6 @@ public record RaftDocument(
         long snapshotIndex,
         @Nullable Disk disk,
         StoreStatus.@Nullable Counts counts) {
-
     public record NoGroup(String state, String why) {}
 
     /** A member. {@code comparison} says whether it has the same entries as this node. */
@@ -35,13 +34,10 @@ public record RaftDocument(
             @Nullable Boolean reachable,
             @Nullable String comparison,
             @Nullable Long lag) {
-
         public boolean isDifferent() {
             return "DIFFERENT".equals(comparison);
         }
     }
 
     public record Disk(long usableBytes, long leastBytes, boolean nearlyFull) {}
-
-    
 }

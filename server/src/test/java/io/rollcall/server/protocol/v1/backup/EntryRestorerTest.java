@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
@@ -10,6 +9,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import java.util.List;
@@ -39,7 +39,8 @@ class EntryRestorerTest {
             assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
             node.store.simulate(Fault.NONE);
-            assertThat(restore(node, entry)).isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
+            assertThat(restore(node, entry))
+                    .isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
 
             PersistentEntry stored = node.store.copy().entries().get(0);
             assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
