@@ -17,7 +17,6 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.WatchHub;
-import io.rollcall.server.registry.watch.WatchLimits;
 import io.rollcall.server.registry.watch.WatchSource;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -91,11 +90,7 @@ public record RegistryCore(
                 history,
                 budget);
         WatchSource source = new WatchSource(publisher, replica, entries, mayBeRead);
-        WatchLimits limits = new WatchLimits(
-                config.get(Keys.LIMIT_WATCHERS),
-                config.get(Keys.LIMIT_WATCHERS_PER_ADDRESS),
-                config.get(Keys.LIMIT_WATCHER_LAG));
-        WatchHub watches = new WatchHub(source, reader::entity, env.watchLoop, env.wall, limits);
+        WatchHub watches = new WatchHub(source, reader::entity, env.watchLoop, env.wall, config);
         return new RegistryCore(registry, replica, entries, publisher, reader, source, watches, budget);
     }
 

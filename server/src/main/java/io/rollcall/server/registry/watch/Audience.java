@@ -4,10 +4,14 @@ import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The subscribers of a protocol that pushes changes by itself. A drain waits for them as for watchers. Thread-safe. */
+/** The watchers, or the subscribers of a protocol that pushes changes by itself. A drain waits for them. Thread-safe. */
 public interface Audience {
     /** The subscribers that have received everything, and those that have not in time. */
-    record Delivery(int watchers, int behind) {}
+    record Delivery(int watchers, int behind) {
+        Delivery plus(Delivery other) {
+            return new Delivery(watchers + other.watchers, behind + other.behind);
+        }
+    }
 
     int watchers();
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.registry.watch.Audience.Delivery;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,15 +11,13 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param open the watchers to check; owned by this object
  * @param until when to give up, by the loop's clock
+ * @param result does not count answered long polls
  */
-record DeliveryCheck(Set<Watcher> open, Loop loop, long until, CompletableFuture<Result> result) {
+record DeliveryCheck(Set<Watcher> open, Loop loop, long until, CompletableFuture<Delivery> result) {
     /** Delay before the second check. It doubles up to {@link #MAX_DELAY}: there may be thousands of watchers. */
     private static final Duration FIRST_DELAY = Duration.ofMillis(5);
 
     private static final Duration MAX_DELAY = Duration.ofMillis(80);
-
-    /** Watchers that received everything, without answered long polls, and watchers that did not in time. */
-    record Result(int watchers, int behind) {}
 
     void start() {
         check(FIRST_DELAY, 0);
@@ -30,7 +29,7 @@ record DeliveryCheck(Set<Watcher> open, Loop loop, long until, CompletableFuture
         open.removeIf(watcher -> watcher.isCurrent() && watcher.connection.isDrained());
         int delivered = deliveredBefore + left - open.size();
         if (open.isEmpty() || loop.nanos() >= until) {
-            result.complete(new Result(delivered, open.size()));
+            result.complete(new Delivery(delivered, open.size()));
             return;
         }
         Duration next = delay.compareTo(MAX_DELAY) < 0 ? delay.multipliedBy(2) : delay;

@@ -6,6 +6,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.wire.PeerAnswer.Watching;
 import io.rollcall.replication.wire.PeerRequest.DeliveryQuery;
+import io.rollcall.server.registry.watch.Audience.Delivery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public final class DeliveryTracker {
     private final AtomicLong numbers;
     private final List<Audience> audiences = new CopyOnWriteArrayList<>();
     /** Running and finished checks by the number of their query. */
-    private final Cache<Long, CompletableFuture<DeliveryCheck.Result>> checks = Caffeine.newBuilder()
+    private final Cache<Long, CompletableFuture<Delivery>> checks = Caffeine.newBuilder()
             .expireAfterWrite(CHECK_TIMEOUT.multipliedBy(2))
             .maximumSize(MAX_CHECKS)
             .build();
@@ -58,6 +59,7 @@ public final class DeliveryTracker {
         this.others = others;
         this.loop = loop;
         this.numbers = new AtomicLong(firstNumber);
+        audiences.add(hub);
     }
 
     /**
@@ -95,13 +97,10 @@ public final class DeliveryTracker {
         audiences.add(audience);
     }
 
-    private CompletableFuture<DeliveryCheck.Result> whenDelivered(Namespace namespace) {
-        CompletableFuture<DeliveryCheck.Result> all = hub.whenDelivered(namespace, CHECK_TIMEOUT);
+    private CompletableFuture<Delivery> whenDelivered(Namespace namespace) {
+        CompletableFuture<Delivery> all = CompletableFuture.completedFuture(new Delivery(0, 0));
         for (Audience audience : audiences) {
-            all = all.thenCombine(
-                    audience.whenDelivered(namespace, CHECK_TIMEOUT),
-                    (sum, more) ->
-                            new DeliveryCheck.Result(sum.watchers() + more.watchers(), sum.behind() + more.behind()));
+            all = all.thenCombine(audience.whenDelivered(namespace, CHECK_TIMEOUT), Delivery::plus);
         }
         return all;
     }
@@ -109,16 +108,16 @@ public final class DeliveryTracker {
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
         Pollers.Polling polling = hub.pollers().count();
-        CompletableFuture<DeliveryCheck.Result> check =
+        CompletableFuture<Delivery> check =
                 source.mayBeRead() && source.includes(query.upTo(), query.raft())
                         ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
                         : checks.getIfPresent(query.number());
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;
         int behind =
-                hub.watchers() + audiences.stream().mapToInt(Audience::watchers).sum();
+                audiences.stream().mapToInt(Audience::watchers).sum();
         if (check != null) {
-            DeliveryCheck.Result result = check.getNow(null);
+            Delivery result = check.getNow(null);
             state = result == null || result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;
             watchers = result == null ? 0 : result.watchers();
             behind = result == null ? behind : result.behind();

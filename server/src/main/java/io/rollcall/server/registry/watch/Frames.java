@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
  *
  * @param <T> a piece that is rendered as a whole
  */
-final class Frames<T> implements Iterable<byte[]> {
+final class Frames<T> {
     /** A frame ends after the piece with which it reaches this size. */
     private static final int FRAME_BYTES = 262_144;
 
@@ -83,25 +83,5 @@ final class Frames<T> implements Iterable<byte[]> {
             starts.add(next);
         }
         return frame;
-    }
-
-    @Override
-    public Iterator<byte[]> iterator() {
-        return new Iterator<>() {
-            private int index;
-
-            @Override
-            public boolean hasNext() {
-                return has(index);
-            }
-
-            @Override
-            public byte[] next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException();
-                }
-                return frame(index++);
-            }
-        };
     }
 }

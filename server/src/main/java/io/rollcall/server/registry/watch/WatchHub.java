@@ -3,7 +3,9 @@ package io.rollcall.server.registry.watch;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import java.net.InetAddress;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread may call the public methods. Everything else runs on the loop.
  */
-public final class WatchHub {
+public final class WatchHub implements Audience {
     /** Shortest time between two rounds. Changes that arrive in between are sent together. */
     private static final Duration ROUND_INTERVAL = Duration.ofMillis(2);
 
@@ -73,13 +75,13 @@ public final class WatchHub {
             Function<LiveInstance, byte[]> json,
             Loop loop,
             InstantSource wall,
-            WatchLimits limits) {
+            Config config) {
         this.source = source;
         this.json = json;
         this.loop = loop;
         this.wall = wall;
-        this.longestLag = limits.lag();
-        this.admission = new WatcherAdmission(limits, limitHits);
+        this.longestLag = config.get(Keys.LIMIT_WATCHER_LAG);
+        this.admission = new WatcherAdmission(config, limitHits);
         this.pollers = new Pollers(loop::nanos);
         this.watchers = new Watchers(admission);
         this.writer = new WatcherWriter(watchers, loop, limitHits, this::join);
@@ -108,6 +110,7 @@ public final class WatchHub {
         return pollers;
     }
 
+    @Override
     public int watchers() {
         return admission.count();
     }
@@ -305,9 +308,9 @@ public final class WatchHub {
         writer.send(watcher, Frames.of(watcher.group.format.noChanges(token.text())), token);
     }
 
-    /** Completes once every watcher of a namespace has received all changes made so far, or {@code within} is over. Thread-safe. */
-    CompletableFuture<DeliveryCheck.Result> whenDelivered(Namespace namespace, Duration within) {
-        CompletableFuture<DeliveryCheck.Result> result = new CompletableFuture<>();
+    @Override
+    public CompletableFuture<Delivery> whenDelivered(Namespace namespace, Duration within) {
+        CompletableFuture<Delivery> result = new CompletableFuture<>();
         long until = loop.nanos() + within.toNanos();
         loop.execute(() -> {
             if (source.mayBeRead()) {

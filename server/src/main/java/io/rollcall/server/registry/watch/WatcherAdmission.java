@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import java.net.InetAddress;
@@ -9,7 +10,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Limits the number of watchers, in total and for each address. Thread-safe. */
 final class WatcherAdmission {
-    private final WatchLimits limits;
+    private final int most;
+    private final int mostPerAddress;
     private final LimitHits limitHits;
     private final AtomicInteger admitted = new AtomicInteger();
 
@@ -19,8 +21,9 @@ final class WatcherAdmission {
     private final ConcurrentHashMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    WatcherAdmission(WatchLimits limits, LimitHits limitHits) {
-        this.limits = limits;
+    WatcherAdmission(Config config, LimitHits limitHits) {
+        this.most = config.get(Keys.LIMIT_WATCHERS);
+        this.mostPerAddress = config.get(Keys.LIMIT_WATCHERS_PER_ADDRESS);
         this.limitHits = limitHits;
     }
 
@@ -38,15 +41,15 @@ final class WatcherAdmission {
         if (closed) {
             return Optional.of("this node is stopping; watch another");
         }
-        if (admitted.incrementAndGet() > limits.watchers()) {
+        if (admitted.incrementAndGet() > most) {
             admitted.decrementAndGet();
             limitHits.count(Keys.LIMIT_WATCHERS);
-            return Optional.of("this node has " + limits.watchers() + " watchers; watch another");
+            return Optional.of("this node has " + most + " watchers; watch another");
         }
-        if (byAddress.merge(address, 1, Integer::sum) > limits.perAddress()) {
+        if (byAddress.merge(address, 1, Integer::sum) > mostPerAddress) {
             free(address);
             limitHits.count(Keys.LIMIT_WATCHERS_PER_ADDRESS);
-            return Optional.of("this node has " + limits.perAddress() + " watchers of your address; watch another");
+            return Optional.of("this node has " + mostPerAddress + " watchers of your address; watch another");
         }
         return Optional.empty();
     }

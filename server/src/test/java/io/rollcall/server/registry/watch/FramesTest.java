@@ -20,7 +20,9 @@ class FramesTest {
 
     private List<String> rendered() {
         List<String> rendered = new ArrayList<>();
-        frames.forEach(frame -> rendered.add(new String(frame, StandardCharsets.UTF_8).replace(" ", "")));
+        for (int i = 0; frames.has(i); i++) {
+            rendered.add(new String(frames.frame(i), StandardCharsets.UTF_8).replace(" ", ""));
+        }
         return rendered;
     }
 

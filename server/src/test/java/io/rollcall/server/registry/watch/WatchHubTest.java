@@ -121,11 +121,11 @@ class WatchHubTest {
         rig.settle();
         rig.register("SHOP", "shop-1");
 
-        CompletableFuture<DeliveryCheck.Result> delivery =
+        CompletableFuture<Audience.Delivery> delivery =
                 rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.settle();
 
-        assertThat(delivery).isCompletedWithValue(new DeliveryCheck.Result(1, 0));
+        assertThat(delivery).isCompletedWithValue(new Audience.Delivery(1, 0));
         assertThat(rig.hub.pollers().count()).isEqualTo(new Pollers.Polling(1, Duration.ofSeconds(30)));
     }
 
@@ -157,7 +157,7 @@ class WatchHubTest {
         rig.settle();
         slow.drained = false;
 
-        CompletableFuture<DeliveryCheck.Result> delivery =
+        CompletableFuture<Audience.Delivery> delivery =
                 rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.pass(Duration.ofSeconds(9));
 
@@ -165,7 +165,7 @@ class WatchHubTest {
         assertThat(slow.drainedCalls).isBetween(10, 200);
         slow.drained = true;
         rig.pass(Duration.ofMillis(200));
-        assertThat(delivery).isCompletedWithValue(new DeliveryCheck.Result(1, 0));
+        assertThat(delivery).isCompletedWithValue(new Audience.Delivery(1, 0));
     }
 
     @Test

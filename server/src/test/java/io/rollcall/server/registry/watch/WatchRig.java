@@ -33,8 +33,9 @@ final class WatchRig {
 
     WatchRig() {
         InstantSource wall = () -> START.plusNanos(loop.nanos());
+        Config config = Config.of(Map.of("limits.watchers", "100000", "limits.watchers-per-address", "100000"));
         RegistryCore core = RegistryCore.create(
-                Config.of(Map.of()),
+                config,
                 new NodeId("rig", START.toEpochMilli()),
                 new RegistryCore.Inputs(wall, loop::nanos, new SplittableRandom(1), loop, loop),
                 caller -> true,
@@ -46,7 +47,7 @@ final class WatchRig {
                 shown -> json.apply(shown),
                 loop,
                 wall,
-                new WatchLimits(100_000, 100_000, Duration.ofSeconds(30)));
+                config);
     }
 
     static byte[] utf8(String text) {
