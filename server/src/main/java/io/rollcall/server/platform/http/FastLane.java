@@ -70,11 +70,6 @@ final class FastLane extends BaseFilter {
         this.nanos = nanos;
     }
 
-    void install(NetworkListener listener) {
-        listener.registerAddOn((networkListener, chain) ->
-                chain.add(chain.indexOfType(org.glassfish.grizzly.http.server.HttpServerFilter.class), this));
-    }
-
     /** Passes all further requests to the {@link RequestDispatcher}. */
     void close() {
         open = false;

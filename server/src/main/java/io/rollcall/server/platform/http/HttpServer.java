@@ -42,7 +42,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.glassfish.grizzly.filterchain.Filter;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.server.HttpServerFilter;
 import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
@@ -87,9 +89,7 @@ public final class HttpServer implements AutoCloseable {
         Config config = shared.config();
         RequestTimes times = shared.times();
         Connections connections = shared.connections();
-        HeapBudget budget = shared.budget();
         Workers workers = shared.workers();
-        NodeState state = shared.state();
         boolean withFastLane = shared.tuning().fastLane();
         access = shared.access();
         this.endStreams = endStreams;
@@ -99,37 +99,37 @@ public final class HttpServer implements AutoCloseable {
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
         routes = new RouteReader(config, jersey, endpoints, withFastLane, times).table();
-        long bodyMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
-        dispatcher = new RequestDispatcher(
-                routes, jersey, state, workers, sender, later, bodyMillis, System::nanoTime, times.refusals, budget);
+        dispatcher = new RequestDispatcher(shared, routes, jersey, sender, later, System::nanoTime);
         listener = new NetworkListener("rollcall", host, port);
         configure(listener);
-        connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), budget, System::nanoTime);
+        connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), shared.budget(), System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
+        Duration bodyTime = config.get(Keys.LIMIT_BODY_TIME);
         StrictCodec.install(
                 listener,
                 new StrictCodec.Limits(
-                        shared.tuning().firstByte(), config.get(Keys.LIMIT_BODY_TIME), BodyLimit.BATCH.bytes(config)),
+                        shared.tuning().firstByte(), bodyTime, BodyLimit.BATCH.bytes(config)),
                 plainPaths(routes, contextPath),
                 this::provesLogin,
                 times,
                 requests);
-        FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyMillis);
+        FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyTime.toMillis());
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
             AuditLog audit = access == null ? new AuditLog(System::nanoTime) : access.audit();
-            new HttpsGate(routes, audit, access, refusals).install(listener);
+            insertAfterCodec(new HttpsGate(routes, audit, access, refusals));
         }
         boolean asksWhoCalls = access != null && !access.admitsAnonymous();
-        new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, refusals).install(listener);
+        insertAfterCodec(new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, refusals));
         if (requests != null) {
-            requests.install(listener);
+            // Inserted last, so that it sees the refusals of the gates.
+            insertAfterCodec(requests);
         }
         if (access != null) {
-            new AccessFilter(access, routes, connections.hasTls(), refusals).install(listener);
+            insertBeforeDispatcher(new AccessFilter(access, routes, connections.hasTls(), refusals));
         }
-        lane = new FastLane(routes, state, workers, later, inFlight, System::nanoTime);
+        lane = new FastLane(routes, shared.state(), workers, later, inFlight, System::nanoTime);
         if (withFastLane) {
-            lane.install(listener);
+            insertBeforeDispatcher(lane);
         }
         server.addListener(listener);
         server.getServerConfiguration().addHttpHandler(dispatcher, "/");
@@ -137,6 +137,14 @@ public final class HttpServer implements AutoCloseable {
         server.getServerConfiguration().setMaxPostSize(-1);
         server.getServerConfiguration().setPassTraceRequest(true);
         server.getServerConfiguration().setJmxEnabled(false);
+    }
+
+    private void insertAfterCodec(Filter filter) {
+        listener.registerAddOn((unused, chain) -> chain.add(chain.indexOfType(StrictCodec.class) + 1, filter));
+    }
+
+    private void insertBeforeDispatcher(Filter filter) {
+        listener.registerAddOn((unused, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class), filter));
     }
 
     /** Whether an answered request shows a known caller. Without an access file, any request but a probe does. */
@@ -204,7 +212,6 @@ public final class HttpServer implements AutoCloseable {
     }
 
     public void start() throws IOException {
-
         server.start();
     }
 
@@ -244,7 +251,6 @@ public final class HttpServer implements AutoCloseable {
 
     private void stop() {
         server.shutdownNow();
-
         dispatcher.end();
     }
 

@@ -6,7 +6,6 @@ import io.rollcall.server.platform.http.codec.StrictCodec;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.reply.AsyncResponses;
-import io.rollcall.server.platform.http.reply.HeldRequest;
 import io.rollcall.server.platform.http.reply.InFlight;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -66,29 +65,25 @@ final class RequestDispatcher extends HttpHandler {
     private final AtomicBoolean running = new AtomicBoolean();
 
     RequestDispatcher(
+            HttpPorts shared,
             RouteTable routes,
             JerseyHandler jersey,
-            NodeState state,
-            Workers workers,
             ReplySender sender,
             AsyncResponses later,
-            long bodyMillis,
-            LongSupplier nanos,
-            LimitHits refusals,
-            HeapBudget budget) {
+            LongSupplier nanos) {
         this.routes = routes;
         this.jersey = jersey;
-        this.state = state;
+        this.state = shared.state();
         this.inFlight = sender.inFlight();
-        this.workers = workers;
+        this.workers = shared.workers();
         this.sender = sender;
         this.later = later;
-        this.bodyMillis = bodyMillis;
+        this.bodyMillis = shared.config().get(Keys.LIMIT_BODY_TIME).toMillis();
         this.nanos = nanos;
-        this.refusals = refusals;
-        this.bodies = new BodyMemory(budget, false);
-        this.peerBodies = new BodyMemory(budget, true);
-        this.renewalBodies = new BodyMemory(budget, true);
+        this.refusals = shared.times().refusals;
+        this.bodies = new BodyMemory(shared.budget(), false);
+        this.peerBodies = new BodyMemory(shared.budget(), true);
+        this.renewalBodies = new BodyMemory(shared.budget(), true);
     }
 
     /** Closes each connection after its next answer. */
@@ -252,7 +247,7 @@ final class RequestDispatcher extends HttpHandler {
         try {
             Reply reply = route.handler().answer(request, response, body);
             if (reply instanceof Reply.Held held) {
-                new HeldRequest(sender, request, response, held).begin();
+                sender.hold(request, response, held);
             } else if (reply != null) {
                 sender.send(request, response, reply);
             }

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.http.codec;
 
+import static java.util.HexFormat.isHexDigit;
+
 import io.rollcall.server.platform.http.connections.ReceivedBytes;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -140,10 +142,6 @@ record StrictChunks(ChunkedTransferEncoding lenient, int maxTrailerBytes) implem
             at++;
         }
         return at;
-    }
-
-    private static boolean isHexDigit(byte b) {
-        return Character.digit(b, 16) >= 0;
     }
 
     @Override

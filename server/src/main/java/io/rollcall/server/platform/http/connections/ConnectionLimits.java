@@ -28,7 +28,6 @@ final class ConnectionLimits extends BaseFilter {
     private final int mostPerAddress;
     private final AtomicInteger open = new AtomicInteger();
     private final ConcurrentHashMap<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
-    private final LongAdder refused = new LongAdder();
 
     ConnectionLimits(int most, int mostPerAddress) {
         this.most = most;
@@ -59,7 +58,6 @@ final class ConnectionLimits extends BaseFilter {
             return true;
         }
         closed(address);
-        refused.increment();
         limitHits.count(all > most ? Keys.LIMIT_CONNECTIONS : Keys.LIMIT_CONNECTIONS_PER_ADDRESS);
         log.warn(
                 "a connection of {} was closed: {}",
@@ -80,6 +78,6 @@ final class ConnectionLimits extends BaseFilter {
     }
 
     long refused() {
-        return refused.sum();
+        return limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS);
     }
 }

@@ -55,11 +55,6 @@ public final class AccessFilter extends BaseFilter {
         this.refusals = refusals;
     }
 
-    public void install(NetworkListener listener) {
-        listener.registerAddOn((networkListener, chain) ->
-                chain.add(chain.indexOfType(org.glassfish.grizzly.http.server.HttpServerFilter.class), this));
-    }
-
     @Override
     public NextAction handleRead(FilterChainContext context) {
         if (!(context.getMessage() instanceof HttpContent content)

@@ -27,11 +27,6 @@ public final class HttpsGate extends BaseFilter {
         this.refusals = refusals;
     }
 
-    public void install(NetworkListener listener) {
-        listener.registerAddOn(
-                (networkListener, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class) + 1, this));
-    }
-
     @Override
     public NextAction handleRead(FilterChainContext context) {
         if (!(context.getMessage() instanceof HttpContent content)

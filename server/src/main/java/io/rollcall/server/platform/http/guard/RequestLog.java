@@ -60,12 +60,6 @@ public final class RequestLog extends BaseFilter {
         this.access = access;
     }
 
-    /** Must follow the other filters that are inserted behind the codec, so that it sees their refusals. */
-    public void install(NetworkListener listener) {
-        listener.registerAddOn(
-                (networkListener, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class) + 1, this));
-    }
-
     /** Notes the begin of a request whose head has arrived, before its path is corrected. */
     public void begin(HttpRequestPacket request) {
         String path = request.getRequestURIRef().getRequestURIBC().toString(StandardCharsets.ISO_8859_1);

@@ -3,10 +3,14 @@ package io.rollcall.server.platform.http.reply;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
 import io.rollcall.server.platform.http.wire.RequestDeadline;
+import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.http.HttpContent;
@@ -94,6 +98,27 @@ public record ReplySender(Workers workers, InFlight inFlight, Duration stalledCl
             log.debug("a client is gone", gone);
         }
         endOnceRead(connection, response);
+    }
+
+    /** Lets a suspended request wait without a thread, and sends its reply from a worker. */
+    public void hold(Request request, Response response, Reply.Held held) {
+        Connection<?> connection = request.getRequest().getConnection();
+        Runnable answer = () -> {
+            try {
+                if (connection.isOpen()) {
+                    send(request, response, held.then().get());
+                }
+            } catch (RuntimeException failure) {
+                fail(request, response, failure);
+            }
+        };
+        CompletableFuture<Void> unused = held.until().thenRun(() -> {
+            try {
+                workers.executor(WorkerPool.LONG_POLLS).execute(answer);
+            } catch (RejectedExecutionException full) {
+                connection.closeSilently();
+            }
+        });
     }
 
     /** Sends a reply from a filter. The codec then reads the rest of the request's body. */

@@ -1,10 +1,13 @@
 package io.rollcall.server.platform.http.route;
 
+import static java.util.HexFormat.isHexDigit;
+
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.http.wire.RequestHead;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
@@ -68,10 +71,10 @@ public final class RawPath {
             char c = text.charAt(i);
             int value = c;
             if (c == '%') {
-                value = i + 2 < text.length() ? hex(text.charAt(i + 1)) * 16 + hex(text.charAt(i + 2)) : -1;
-                if (value < 0) {
+                if (i + 2 >= text.length() || !isHexDigit(text.charAt(i + 1)) || !isHexDigit(text.charAt(i + 2))) {
                     return "the " + where + " has a % that is not followed by two hexadecimal digits";
                 }
+                value = HexFormat.fromHexDigits(text, i + 1, i + 3);
                 i += 2;
                 if (isPath && value == '/') {
                     return "the " + where + " has an encoded slash: a name cannot hold one";
@@ -108,11 +111,6 @@ public final class RawPath {
         } catch (CharacterCodingException broken) {
             return "the " + where + " is not UTF-8";
         }
-    }
-
-    private static int hex(char c) {
-        int digit = Character.digit(c, 16);
-        return digit < 0 || c > 'f' ? -1_000 : digit;
     }
 
     /** The method and the target of a request, for logs. */
