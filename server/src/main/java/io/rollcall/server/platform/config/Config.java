@@ -110,7 +110,7 @@ public final class Config {
         return bindAddress().isLoopbackAddress();
     }
 
-    private InetAddress bindAddress() {
+    public InetAddress bindAddress() {
         try {
             return InetAddress.getByName(get(Keys.BIND));
         } catch (UnknownHostException unknown) {

@@ -43,23 +43,10 @@ public final class Discovery {
     /** Changed contents of files that a second read has not yet confirmed, by index of the source. */
     private final Map<Integer, List<PeerAddress>> unconfirmed = new HashMap<>();
 
-    /** Creates a discovery that calls the peers of DNS with plain HTTP. */
-    public Discovery(
-            List<PeerSource> sources, AddressForm form, Dns dns, Loop loop, Consumer<Set<PeerAddress>> listener) {
-        this(sources, form, "http", dns, loop, listener);
-    }
-
-    /** Creates a discovery that calls the peers of DNS with this scheme, http or https. */
-    public Discovery(
-            List<PeerSource> sources,
-            AddressForm form,
-            String scheme,
-            Dns dns,
-            Loop loop,
-            Consumer<Set<PeerAddress>> listener) {
+    public Discovery(List<PeerSource> sources, Lookup lookup, Loop loop, Consumer<Set<PeerAddress>> listener) {
         this.sources = List.copyOf(sources);
-        this.key = form.key;
-        this.lookup = new Lookup(dns, form, scheme);
+        this.key = lookup.form().key;
+        this.lookup = lookup;
         this.loop = loop;
         this.listener = listener;
         List<SourceState> initial = new ArrayList<>();

@@ -9,23 +9,16 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** Looks up the peers of one source. Returns a complete, valid answer or throws. */
-public final class Lookup {
+/**
+ * Looks up the peers of one source. Returns a complete, valid answer or throws.
+ *
+ * @param scheme http or https, for peers that DNS names
+ */
+public record Lookup(Dns dns, AddressForm form, String scheme) {
     private static final int MAX_FILE_BYTES = 65_536;
 
     /** Passwords may contain commas, so a comma separates only at the end of a line or in front of a URL. */
     private static final Pattern BETWEEN_ADDRESSES = Pattern.compile(",\\s*(?=(?i:https?)://|$)");
-
-    private final Dns dns;
-    private final AddressForm form;
-    private final String scheme;
-
-    /** @param scheme http or https, for peers that DNS names */
-    public Lookup(Dns dns, AddressForm form, String scheme) {
-        this.dns = dns;
-        this.form = form;
-        this.scheme = scheme;
-    }
 
     /** Returns the peers of a source, sorted: at least one, at most {@link Discovery#MAX_PEERS}. Blocks. */
     public List<PeerAddress> peers(PeerSource source) throws IOException {

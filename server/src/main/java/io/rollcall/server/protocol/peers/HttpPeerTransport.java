@@ -29,7 +29,6 @@ public final class HttpPeerTransport implements PeerTransport {
     /** Beyond this number, all sessions are dropped, also those with addresses in use. A new one costs a hello. */
     private static final int MAX_SESSIONS = 1_024;
 
-    private final Executor executor;
     private final PeerHttpClient http;
     private final ClusterSecret secret;
     private final Supplier<NodeId> self;
@@ -39,18 +38,16 @@ public final class HttpPeerTransport implements PeerTransport {
     private final Map<PeerAddress, OutgoingSession> sessions = new ConcurrentHashMap<>();
 
     /**
-     * @param executor compresses and signs messages; two threads are enough
+     * @param http its executor compresses and signs messages; two threads are enough
      * @param self returns this node, whose incarnation may rise
      * @param random cryptographically secure
      */
     public HttpPeerTransport(
             PeerHttpClient http,
-            Executor executor,
             ClusterSecret secret,
             Supplier<NodeId> self,
             RandomGenerator random,
             int maxAnswerBytes) {
-        this.executor = executor;
         this.http = http;
         this.secret = secret;
         this.self = self;
@@ -78,13 +75,16 @@ public final class HttpPeerTransport implements PeerTransport {
         return PeerHeaders.BASE + kind.path();
     }
 
+    private static URI uri(PeerAddress peer, String path) {
+        return URI.create(peer.address().replaceAll("/+$", "") + path);
+    }
+
     @Override
     public void send(PeerAddress to, PeerRequest.Kind kind, byte[] request, Consumer<PeerReply> whenDone) {
         try {
-            String base = to.address().replaceAll("/+$", "");
-            URI uri = URI.create(base + path(kind));
-            Message message = new Message(to, session(to, base), uri, kind, request, whenDone);
-            executor.execute(() -> send(message, true));
+            URI uri = uri(to, path(kind));
+            Message message = new Message(to, session(to), uri, kind, request, whenDone);
+            http.executor().execute(() -> send(message, true));
         } catch (RejectedExecutionException ending) {
             whenDone.accept(new PeerReply.Failed("this node is ending, or has too much to send"));
         } catch (IllegalArgumentException noAddress) {
@@ -96,7 +96,7 @@ public final class HttpPeerTransport implements PeerTransport {
     void greet(Set<PeerAddress> peers) {
         for (PeerAddress peer : namespaces.configure(peers)) {
             try {
-                session(peer, peer.address().replaceAll("/+$", "")).use(state -> namespaces.greeted(peer, state));
+                session(peer).use(state -> namespaces.greeted(peer, state));
             } catch (IllegalArgumentException | RejectedExecutionException unsent) {
                 namespaces.greeted(peer, new OutgoingSession.Closed(new PeerReply.Failed(unsent.toString())));
             }
@@ -107,12 +107,12 @@ public final class HttpPeerTransport implements PeerTransport {
         return namespaces;
     }
 
-    private OutgoingSession session(PeerAddress to, String base) {
+    private OutgoingSession session(PeerAddress to) {
         if (sessions.size() >= MAX_SESSIONS) {
             sessions.clear();
         }
         return sessions.computeIfAbsent(
-                to, first -> new OutgoingSession(URI.create(base + PeerHeaders.HELLO), http, secret, self, random));
+                to, first -> new OutgoingSession(uri(to, PeerHeaders.HELLO), http, secret, self, random));
     }
 
     /** @param mayRepeat whether to open a new session and repeat the message if the peer forgot the session */

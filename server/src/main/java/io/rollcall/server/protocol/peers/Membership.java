@@ -20,6 +20,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
+import io.rollcall.server.platform.discovery.Lookup;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.NotReadyReason.Cause;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
@@ -104,13 +105,8 @@ final class Membership implements Feature.Part, Peers {
                 settings(config, node.budget()),
                 node.deliveries()::watching);
         replicator.onAcknowledged(acknowledgements::add);
-        discovery = new Discovery(
-                config.get(Keys.PEERS),
-                AddressForm.NODE,
-                tls.outgoing().isPresent() ? "https" : "http",
-                new JdkDns(),
-                environment.loop("peer-lookups"),
-                this::told);
+        Lookup lookup = new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
+        discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::told);
         node.registry().guardNamespaces(this::obstacleToNamespaces);
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
         if (!config.get(Keys.PEERS).isEmpty()) {
@@ -134,7 +130,6 @@ final class Membership implements Feature.Part, Peers {
         tls.outgoing().ifPresent(http::sslContext);
         return new HttpPeerTransport(
                 new PeerHttpClient(http.build(), io, loop),
-                io,
                 secret,
                 replica::self,
                 environment.random(),
@@ -302,7 +297,6 @@ final class Membership implements Feature.Part, Peers {
     @Override
     public void close() {
         discovery.stop();
-
         finish();
     }
 }

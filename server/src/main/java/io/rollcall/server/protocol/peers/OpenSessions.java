@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.replication.record.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,16 +13,23 @@ final class OpenSessions {
     private static final int MAX_SESSIONS = 256;
     private static final long IDLE_NANOS = 600_000_000_000L;
 
-    /** By id, in the order of last use: each use removes and reinserts the entry. Guarded by itself. */
+    /** By id, in the order of last use: each use removes and reinserts the entry. */
     private final Map<String, Used> sessions = new LinkedHashMap<>();
 
-    private record Used(PeerSession session, long atNanos) {}
-
-    void add(PeerSession session, long nowNanos) {
-        synchronized (sessions) {
-            sessions.put(session.id(), new Used(session, nowNanos));
-            endIdle(nowNanos);
+    /** The session that the hello of {@code peer} opened. The nonce is random text of that node, the challenge of this one. */
+    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
+    record Session(String id, NodeId peer, String nonce, String challenge, byte[] key, NumberWindow numbers) {
+        @Override
+        public String toString() {
+            return "session of " + peer;
         }
+    }
+
+    private record Used(Session session, long atNanos) {}
+
+    synchronized void add(Session session, long nowNanos) {
+        sessions.put(session.id(), new Used(session, nowNanos));
+        endIdle(nowNanos);
     }
 
     private void endIdle(long nowNanos) {
@@ -36,33 +44,19 @@ final class OpenSessions {
     }
 
     /** This does not count as use, because the caller is not authenticated yet. */
-    @Nullable
-    PeerSession find(String id, long nowNanos) {
-        synchronized (sessions) {
-            endIdle(nowNanos);
-            Used found = sessions.get(id);
-            return found == null ? null : found.session;
+    synchronized @Nullable Session find(String id, long nowNanos) {
+        endIdle(nowNanos);
+        Used found = sessions.get(id);
+        return found == null ? null : found.session;
+    }
+
+    synchronized void used(Session session, long nowNanos) {
+        if (sessions.remove(session.id()) != null) {
+            sessions.put(session.id(), new Used(session, nowNanos));
         }
     }
 
-    void used(PeerSession session, long nowNanos) {
-        synchronized (sessions) {
-            if (sessions.remove(session.id()) != null) {
-                sessions.put(session.id(), new Used(session, nowNanos));
-            }
-        }
-    }
-
-    boolean hasNonce(String nonce) {
-        synchronized (sessions) {
-            return sessions.values().stream()
-                    .anyMatch(used -> used.session.nonce().equals(nonce));
-        }
-    }
-
-    int size() {
-        synchronized (sessions) {
-            return sessions.size();
-        }
+    synchronized boolean hasNonce(String nonce) {
+        return sessions.values().stream().anyMatch(used -> used.session.nonce().equals(nonce));
     }
 }

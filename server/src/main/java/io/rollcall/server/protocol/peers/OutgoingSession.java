@@ -87,9 +87,7 @@ final class OutgoingSession {
     private void sayHello(int form) {
         byte[] signing = secret.toSignWith().get(form);
         NodeId sender = self.get();
-        byte[] drawn = new byte[Proof.NONCE_BYTES];
-        random.nextBytes(drawn);
-        String nonce = Proof.text(drawn);
+        String nonce = Proof.nonce(random);
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(PeerHeaders.NODE, sender.toString());
         headers.put(

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.protocol.peers.OpenSessions.Session;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -29,7 +30,7 @@ public final class PeerGate {
 
     private final LongAdder opened = new LongAdder();
 
-    /** Time at which the allowance for hellos is full again. Guarded by {@link #sessions}. */
+    /** Time at which the allowance for hellos is full again. Guarded by this. */
     private long hellosFullAtNanos;
 
     /**
@@ -50,7 +51,7 @@ public final class PeerGate {
     /** An accepted hello. The credentials are the value of {@link PeerHeaders#AUTHENTICATION_INFO}. */
     public record Welcome(String credentials) implements Verdict {}
 
-    public record Passed(PeerSession session, long number) implements Verdict {
+    public record Passed(Session session, long number) implements Verdict {
         public NodeId peer() {
             return session.peer();
         }
@@ -81,7 +82,7 @@ public final class PeerGate {
         if (parts == null || !head.isPlainPost() || PeerHeaders.node(head.node) == null) {
             return refuse(PeerRefusal.NO_CREDENTIALS);
         }
-        PeerSession session = sessions.find(parts[0], nanos.getAsLong());
+        Session session = sessions.find(parts[0], nanos.getAsLong());
         if (session == null) {
             return refuse(PeerRefusal.SESSION);
         }
@@ -112,32 +113,24 @@ public final class PeerGate {
         if (!allowsHello()) {
             return refuse(PeerRefusal.TOO_MANY_HELLOS);
         }
-        String id = randomText();
-        String challenge = randomText();
+        String id = Proof.nonce(random);
+        String challenge = Proof.nonce(random);
         byte[] key = Proof.sessionKey(known, peer, nonce, id, challenge);
-        sessions.add(new PeerSession(id, peer, nonce, challenge, key, new NumberWindow()), nanos.getAsLong());
+        sessions.add(new Session(id, peer, nonce, challenge, key, new NumberWindow()), nanos.getAsLong());
         opened.increment();
         return new Welcome(
                 String.join(".", id, challenge, Proof.text(Proof.welcome(known, peer, nonce, id, challenge))));
     }
 
     /** Only correctly signed hellos count, so that strangers cannot use up the allowance of peers. */
-    private boolean allowsHello() {
-        synchronized (sessions) {
-            long now = nanos.getAsLong();
-            long untilFull = Math.max(hellosFullAtNanos - now, 0) + NANOS_PER_HELLO;
-            if (untilFull > MAX_HELLO_BURST * NANOS_PER_HELLO) {
-                return false;
-            }
-            hellosFullAtNanos = now + untilFull;
-            return true;
+    private synchronized boolean allowsHello() {
+        long now = nanos.getAsLong();
+        long untilFull = Math.max(hellosFullAtNanos - now, 0) + NANOS_PER_HELLO;
+        if (untilFull > MAX_HELLO_BURST * NANOS_PER_HELLO) {
+            return false;
         }
-    }
-
-    private String randomText() {
-        byte[] bytes = new byte[Proof.NONCE_BYTES];
-        random.nextBytes(bytes);
-        return Proof.text(bytes);
+        hellosFullAtNanos = now + untilFull;
+        return true;
     }
 
     /** Authenticates a complete request, with the body as transferred, and marks its number as used. */
@@ -148,7 +141,7 @@ public final class PeerGate {
         if (early != null || parts == null || sender == null) {
             return early == null ? refuse(PeerRefusal.NO_CREDENTIALS) : early;
         }
-        PeerSession session = sessions.find(parts[0], nanos.getAsLong());
+        Session session = sessions.find(parts[0], nanos.getAsLong());
         if (session == null) {
             return refuse(PeerRefusal.SESSION);
         }

@@ -33,11 +33,17 @@ public final class PeerResource implements DirectResource {
     private static final Logger log = LoggerFactory.getLogger(PeerResource.class);
 
     private final @Nullable PeerGate gate;
-    private final PeerMessageHandler answers;
+    private final Handler answers;
     private final Map<String, PeerRequest.Kind> kinds = new HashMap<>();
 
+    /** Answers requests of peers. Any thread may call it. */
+    @FunctionalInterface
+    public interface Handler {
+        byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException;
+    }
+
     /** @param gate null if this node is not part of a cluster; all requests are then refused */
-    public PeerResource(@Nullable PeerGate gate, PeerMessageHandler answers) {
+    public PeerResource(@Nullable PeerGate gate, Handler answers) {
         this.gate = gate;
         this.answers = answers;
         for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {

@@ -6,16 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
+import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Authentication codes that prove knowledge of the cluster's secret. Each is an HMAC over all parts of a message with
- * their lengths. It begins with its purpose, so that no code is valid for another one. Pure functions.
+ * their lengths. It begins with its purpose, so that no code is valid for another one.
  */
 final class Proof {
-    static final int NONCE_BYTES = 16;
+    private static final int NONCE_BYTES = 16;
 
     private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
@@ -106,6 +107,13 @@ final class Proof {
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java has SHA-256", impossible);
         }
+    }
+
+    /** Draws a text that nobody can guess. */
+    static String nonce(RandomGenerator random) {
+        byte[] bytes = new byte[NONCE_BYTES];
+        random.nextBytes(bytes);
+        return text(bytes);
     }
 
     static String text(byte[] bytes) {

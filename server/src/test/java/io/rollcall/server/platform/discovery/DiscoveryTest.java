@@ -48,7 +48,7 @@ class DiscoveryTest {
 
     private Discovery started(String peers) {
         Discovery discovery =
-                new Discovery(PeerSource.parse(peers, AddressForm.NODE), AddressForm.NODE, dns, loop, told::add);
+                new Discovery(PeerSource.parse(peers, AddressForm.NODE), new Lookup(dns, AddressForm.NODE, "http"), loop, told::add);
         discovery.start();
         return discovery;
     }

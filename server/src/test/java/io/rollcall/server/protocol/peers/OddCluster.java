@@ -78,7 +78,6 @@ public final class OddCluster implements AutoCloseable {
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
                 new PeerHttpClient(PeerHttpClient.settings(io).build(), io, loop),
-                io,
                 secret,
                 odd::self,
                 new SecureRandom(),

@@ -19,20 +19,20 @@ final class Receiver implements AutoCloseable {
     /** Runs when a client requests something that needs a worker: the status page, or authentication as a peer. */
     volatile Runnable whenAsked = () -> {};
 
-    Receiver(@Nullable ClusterSecret secret, Map<String, String> values, PeerMessageHandler answers) {
+    Receiver(@Nullable ClusterSecret secret, Map<String, String> values, PeerResource.Handler answers) {
 
         gate = secret == null ? null : new PeerGate(secret, new SecureRandom(), System::nanoTime);
         node = LocalNode.with(values).peers(new Answers(answers)).start();
     }
 
-    Receiver(PeerMessageHandler answers) {
+    Receiver(PeerResource.Handler answers) {
         this(ClusterSecret.of(Sender.SECRET), Map.of(), answers);
     }
 
     private final class Answers extends HandMadePeers {
-        private final PeerMessageHandler answers;
+        private final PeerResource.Handler answers;
 
-        Answers(PeerMessageHandler answers) {
+        Answers(PeerResource.Handler answers) {
             super((query, whenAll) -> whenAll.accept(Map.of()));
             this.answers = answers;
         }

@@ -41,7 +41,6 @@ public final class Sender implements AutoCloseable {
     Sender(ClusterSecret secret) {
         transport = new HttpPeerTransport(
                 new PeerHttpClient(PeerHttpClient.settings(executor).build(), executor, loop),
-                executor,
                 secret,
                 () -> SELF,
                 new SecureRandom(),

@@ -23,7 +23,7 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     static final String UNSIGNED = "unsigned";
 
     private final PeerGate gate;
-    private final PeerMessageHandler answers;
+    private final PeerResource.Handler answers;
 
     /** The received messages, in order. */
     final List<Message> messages = new CopyOnWriteArrayList<>();
@@ -31,7 +31,7 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Message(PeerRequest.Kind kind, byte[] bytes) {}
 
-    public SigningPeer(ClusterSecret secret, PeerMessageHandler answers) {
+    public SigningPeer(ClusterSecret secret, PeerResource.Handler answers) {
         this.gate = new PeerGate(secret, new SecureRandom(), System::nanoTime);
         this.answers = answers;
     }

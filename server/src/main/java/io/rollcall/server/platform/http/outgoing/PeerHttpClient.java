@@ -24,23 +24,16 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Sends POST requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws. */
-public final class PeerHttpClient {
+/**
+ * Sends POST requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws.
+ *
+ * @param http called with each request
+ */
+public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop loop) {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-
-    private final Supplier<HttpClient> http;
-    private final Executor executor;
-    private final Loop loop;
 
     public PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
         this(() -> http, executor, loop);
-    }
-
-    /** @param http called with each request */
-    public PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop loop) {
-        this.http = http;
-        this.executor = executor;
-        this.loop = loop;
     }
 
     /** Returns the settings of every such client: HTTP/1.1, no redirects, no proxy. */
@@ -58,17 +51,9 @@ public final class PeerHttpClient {
     public static Supplier<HttpClient> lazily(HttpClient.Builder settings) {
         AtomicReference<@Nullable HttpClient> built = new AtomicReference<>();
         return () -> {
-            HttpClient known = built.get();
-            if (known == null) {
-                synchronized (built) {
-                    known = built.get();
-                    if (known == null) {
-                        known = settings.build();
-                        built.set(known);
-                    }
-                }
+            synchronized (built) {
+                return built.updateAndGet(known -> known == null ? settings.build() : known);
             }
-            return known;
         };
     }
 

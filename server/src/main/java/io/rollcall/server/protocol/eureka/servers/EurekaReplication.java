@@ -15,6 +15,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressForm;
 import io.rollcall.server.platform.discovery.Discovery;
 import io.rollcall.server.platform.discovery.JdkDns;
+import io.rollcall.server.platform.discovery.Lookup;
 import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
@@ -89,33 +90,23 @@ public final class EurekaReplication implements Feature.Part {
         this.trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
         trusted.ifPresent(file -> http.sslContext(file.context()));
         trusted.ifPresent(file -> node.certificates().follow(Keys.EUREKA_PEERS_CERTIFICATES, file::inUse));
-        InetAddress bind = bind(config);
+        InetAddress bind = config.bindAddress();
         this.peers = new EurekaPeers(
                 node.core().replica(),
                 environment.eurekaTransport(new HttpEurekaTransport(
-                        PeerHttpClient.lazily(http),
-                        io,
+                        new PeerHttpClient(PeerHttpClient.lazily(http), io, loop),
                         reading,
-                        loop,
                         node.reader()::entity,
                         credentials,
                         ownAddress(bind))),
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 EurekaPeerSettings.DEFAULT.with(config.get(Keys.EUREKA_PEERS_DELAY), config.get(Keys.LIMIT_INSTANCES)));
-        this.discovery =
-                new Discovery(config.get(Keys.EUREKA_PEERS), AddressForm.EUREKA, new JdkDns(), lookups, this::named);
+        Lookup lookup = new Lookup(new JdkDns(), AddressForm.EUREKA, "http");
+        this.discovery = new Discovery(config.get(Keys.EUREKA_PEERS), lookup, lookups, this::named);
         this.hosts = new PeerHosts(bind);
         this.trust = new EurekaTrust(config.isLoopback());
         trust.update(List.of(), credentials.stream().toList());
-    }
-
-    private static InetAddress bind(Config config) {
-        try {
-            return InetAddress.getByName(config.get(Keys.BIND));
-        } catch (UnknownHostException unknown) {
-            throw new InvalidConfigException("bind: '" + config.get(Keys.BIND) + "' is not known as an address");
-        }
     }
 
     private static String ownAddress(InetAddress bind) {
@@ -255,7 +246,6 @@ public final class EurekaReplication implements Feature.Part {
     @Override
     public void close() {
         discovery.stop();
-
         if (begun) {
             CountDownLatch sent = new CountDownLatch(1);
             peers.finish(sent::countDown);

@@ -31,7 +31,6 @@ final class HttpEurekaTransport implements EurekaTransport {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final int MAX_ANSWER_BYTES = 16 << 20;
 
-    private final Executor executor;
     private final PeerHttpClient client;
     private final RegistryDownload download;
     private final Function<LiveInstance, byte[]> entity;
@@ -39,20 +38,17 @@ final class HttpEurekaTransport implements EurekaTransport {
     private final String ownAddress;
 
     /**
-     * @param executor encodes batches; two threads are enough
+     * @param client its executor encodes batches; two threads are enough
      * @param credentials {@code user:password} for servers whose address has none
      */
     HttpEurekaTransport(
-            Supplier<HttpClient> http,
-            Executor executor,
+            PeerHttpClient client,
             Executor reading,
-            Loop loop,
             Function<LiveInstance, byte[]> entity,
             Optional<String> credentials,
             String ownAddress) {
-        this.executor = executor;
-        this.client = new PeerHttpClient(http, executor, loop);
-        this.download = new RegistryDownload(http, reading, loop);
+        this.client = client;
+        this.download = new RegistryDownload(client, reading);
         this.entity = entity;
         this.credentials = credentials;
         this.ownAddress = ownAddress;
@@ -61,7 +57,7 @@ final class HttpEurekaTransport implements EurekaTransport {
     @Override
     public void send(PeerAddress to, List<EurekaItem> batch, Consumer<Sent> whenDone) {
         try {
-            executor.execute(() -> {
+            client.executor().execute(() -> {
                 byte[] body = BatchJson.write(batch, entity);
                 Map<String, String> headers = headers(to);
                 headers.put("Content-Type", "application/json");

@@ -36,23 +36,13 @@ import org.slf4j.LoggerFactory;
  * Reads the full registry of a Eureka server. The answer may have hundreds of megabytes, a tenth of that with gzip. It
  * is therefore parsed while it arrives, on a thread that blocks.
  */
-final class RegistryDownload {
+record RegistryDownload(PeerHttpClient client, Executor reading) {
     private static final Logger log = LoggerFactory.getLogger(RegistryDownload.class);
 
     private static final Duration WITHIN = Duration.ofSeconds(60);
     private static final Duration HEAD_WITHIN = Duration.ofSeconds(10);
     /** Limit for the body, before and after decompression; enough for about 300,000 instances. */
     private static final long MAX_BYTES = 512L << 20;
-
-    private final Supplier<HttpClient> http;
-    private final Executor reading;
-    private final Loop loop;
-
-    RegistryDownload(Supplier<HttpClient> http, Executor reading, Loop loop) {
-        this.http = http;
-        this.reading = reading;
-        this.loop = loop;
-    }
 
     void start(URI from, Map<String, String> headers, Consumer<RegistryCopy> whenDone) {
         AtomicBoolean done = new AtomicBoolean();
@@ -66,8 +56,8 @@ final class RegistryDownload {
             headers.forEach(request::header);
             AtomicReference<@Nullable InputStream> open = new AtomicReference<>();
             CompletableFuture<HttpResponse<InputStream>> exchange =
-                    http.get().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-            Loop.Timer cutOff = loop.after(WITHIN, () -> {
+                    client.http().get().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            Loop.Timer cutOff = client.loop().after(WITHIN, () -> {
                 exchange.cancel(true);
                 close(open.get());
                 once.accept(RegistryCopy.failed("no whole answer within " + WITHIN.toSeconds() + " s"));
