@@ -43,9 +43,7 @@ public record ApplicationResource(Registry registry, RegistryReader reader, Inst
     @Path("{app}")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response application(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
-        Rendering rendering = Negotiation.list(request.getRequest());
-        Answer answer = reader.read(new Query.OneApplication(namespace.stored(app)), rendering);
-        return answer == null ? Response.status(404).build() : Negotiation.response(answer, rendering);
+        return Negotiation.read(reader, new Query.OneApplication(namespace.stored(app)), request.getRequest());
     }
 
     @POST

@@ -24,7 +24,6 @@ public final class EurekaFeature implements Feature {
         Registry registry = node.registry();
         RegistryReader reader = node.reader();
         InstantSource wall = node.environment().wall();
-        StatusReport status = new StatusReport(node, node.environment().nanos());
         ApplicationListResource lists = new ApplicationListResource(
                 reader, node.core().watches().pollers(), node.config().get(Keys.DELTA_ENABLED));
         return List.of(
@@ -37,7 +36,7 @@ public final class EurekaFeature implements Feature {
                 new FastRenewals(registry),
                 new FastCancels(registry),
                 new LookupResource(reader),
-                new StatusResource(status::status),
+                new StatusResource(node, node.environment().nanos()),
                 new ServerInfoResource(reader),
                 new PeerReplicationResource(registry, reader, wall));
     }

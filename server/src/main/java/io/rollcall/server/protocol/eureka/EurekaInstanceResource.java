@@ -41,12 +41,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             @PathParam("app") String app,
             @PathParam("id") String id,
             @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance held = registry.get(namespace.key(app, id));
-        if (held == null) {
-            return Response.status(404).build();
-        }
-        Rendering.Format format = Negotiation.instanceFormat(accept);
-        return Negotiation.response(200, reader.instance(held, format), format);
+        return Negotiation.instance(200, reader, registry.get(namespace.key(app, id)), accept);
     }
 
     @PUT
@@ -70,8 +65,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
                 overridden == null ? null : InstanceStatus.exact(overridden).orElse(null);
         Outcome outcome = registry.renew(namespace.key(app, id), Parameters.dirty(dirty), claimed, caller);
         if (outcome instanceof Outcome.Conflict newer) {
-            Rendering.Format format = Negotiation.instanceFormat(accept);
-            return Negotiation.response(409, reader.instance(newer.held(), format), format);
+            return Negotiation.instance(409, reader, newer.held(), accept);
         }
         return EurekaAnswers.response(outcome, 200);
     }

@@ -26,12 +26,7 @@ public record LookupResource(RegistryReader reader) {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response instance(
             @Context Namespace namespace, @PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance found = reader.firstWithId(namespace, id);
-        if (found == null) {
-            return Response.status(404).build();
-        }
-        Rendering.Format format = Negotiation.instanceFormat(accept);
-        return Negotiation.response(200, reader.instance(found, format), format);
+        return Negotiation.instance(200, reader, reader.firstWithId(namespace, id), accept);
     }
 
     /** An unknown address is not an error: the answer has no instances. */
@@ -43,8 +38,7 @@ public record LookupResource(RegistryReader reader) {
             @PathParam("kind") String kind,
             @PathParam("vip") String vip,
             @Context Request request) {
-        Rendering rendering = Negotiation.list(request.getRequest());
-        Answer answer = reader.read(new Query.VirtualAddress(namespace, vip, kind.equals("svips")), rendering);
-        return answer == null ? Response.status(404).build() : Negotiation.response(answer, rendering);
+        Query query = new Query.VirtualAddress(namespace, vip, kind.equals("svips"));
+        return Negotiation.read(reader, query, request.getRequest());
     }
 }

@@ -1,10 +1,13 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.protocol.AcceptedTypes;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -15,7 +18,7 @@ import org.glassfish.grizzly.http.util.Header;
 import org.glassfish.grizzly.http.util.HttpStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the format of an answer by Eureka's rules, and creates the response in that format. Pure functions. */
+/** Selects the format of an answer by Eureka's rules, and creates the response in that format. */
 final class Negotiation {
     private static final Pattern GZIP_REFUSED = Pattern.compile("gzip *; *q=0(\\.0*)? *(,|$)");
 
@@ -83,11 +86,26 @@ final class Negotiation {
         return new Reply.Whole(HttpStatus.OK_200, headers(rendering), whole.bytes());
     }
 
-    static Response response(Answer answer, Rendering rendering) {
+    /** Answers a query; 404 if its application does not exist. */
+    static Response read(RegistryReader reader, Query query, HttpRequestPacket request) {
+        Rendering rendering = list(request);
+        Answer answer = reader.read(query, rendering);
+        if (answer == null) {
+            return Response.status(404).build();
+        }
         // Without a type, Jersey would search for one that fits the entity.
         return Response.ok(reply(answer, rendering))
                 .header("Content-Type", rendering.format().contentType())
                 .build();
+    }
+
+    /** Answers with one instance; 404 if there is none. */
+    static Response instance(int status, RegistryReader reader, @Nullable LiveInstance held, @Nullable String accept) {
+        if (held == null) {
+            return Response.status(404).build();
+        }
+        Rendering.Format format = instanceFormat(accept);
+        return response(status, reader.instance(held, format), format);
     }
 
     static Response response(int status, byte[] body, Rendering.Format format) {

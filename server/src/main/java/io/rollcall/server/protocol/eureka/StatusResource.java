@@ -1,9 +1,20 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.PeerSource;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.format.NodeStatus;
 import io.rollcall.server.registry.format.Rendering;
 import jakarta.ws.rs.GET;
@@ -11,18 +22,20 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes about the server itself instead of instances. */
 @Path(EurekaFeature.BASE)
-public record StatusResource(Supplier<NodeStatus> node) {
+public record StatusResource(NodeContext node, long startedNanos) {
     @GET
     @Path("status")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response status(@HeaderParam("Accept") @Nullable String accept) {
         Rendering.Format format = Negotiation.instanceFormat(accept);
-        NodeStatus now = node.get();
+        NodeStatus now = report();
         byte[] body = format == Rendering.Format.XML ? now.xml() : now.json();
         return Negotiation.response(200, body, format);
     }
@@ -34,5 +47,45 @@ public record StatusResource(Supplier<NodeStatus> node) {
     public Response scalingGroup() {
         return Problem.badRequest("this registry runs outside Amazon and knows no auto-scaling groups")
                 .response();
+    }
+
+    /** Describes this node as a Eureka server describes itself on its status page. */
+    private NodeStatus report() {
+        Runtime runtime = Runtime.getRuntime();
+        return new NodeStatus(
+                new NodeStatus.Machine(
+                        runtime.availableProcessors(),
+                        runtime.totalMemory(),
+                        runtime.totalMemory() - runtime.freeMemory(),
+                        Duration.ofNanos(node.environment().nanos() - startedNanos)),
+                new NodeStatus.Peers(
+                        node.config().get(Keys.PEERS).stream()
+                                .map(PeerSource::entry)
+                                .toList(),
+                        peers(true),
+                        peers(false)),
+                selfAsInstance());
+    }
+
+    /** Addresses of the peers that can be reached, or of those that cannot. */
+    private List<String> peers(boolean reached) {
+        return node.peers().view().peers().stream()
+                .filter(peer -> (peer.link() == ClusterView.Link.UP) == reached)
+                .filter(peer -> peer.link() != ClusterView.Link.SELF)
+                .map(peer -> peer.address().address())
+                .toList();
+    }
+
+    /** This node as an instance. It is not in the registry. */
+    private RegisteredInstance selfAsInstance() {
+        String host = node.config().get(Keys.BIND);
+        int number = node.port();
+        NodeId self = node.core().replica().self();
+        Instance instance = Instance.of(
+                        "ROLLCALL", node.config().get(Keys.NAME) + ":" + number, host, host, new Port(number, true))
+                .withLastDirtyTimestamp(self.incarnation());
+        Registration registration =
+                new Registration(InstanceStatus.UNKNOWN, 0, 0, 0, 0, self.incarnation(), ActionType.ADDED, true);
+        return new RegisteredInstance(instance, registration);
     }
 }
