@@ -52,9 +52,7 @@ public record ConsistencyRules(List<String> persistentApplications) {
 
     /** The persistent form of an instance: the metadata has the mode and the address that registered it. */
     static Instance persistent(Instance instance, @Nullable InetAddress registrar) {
-        requireSound(instance);
-        Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
-        metadata.put(MARK, "false");
+        Map<String, String> metadata = persistentMetadata(instance);
         if (registrar == null) {
             metadata.remove(CheckSpec.REGISTERED_FROM);
         } else {
@@ -65,15 +63,16 @@ public record ConsistencyRules(List<String> persistentApplications) {
 
     /** The persistent form of an instance from a backup. Its metadata already has the address that registered it. */
     public static Instance restored(Instance instance) {
-        requireSound(instance);
-        Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
-        metadata.put(MARK, "false");
-        return instance.withMetadata(metadata);
+        return instance.withMetadata(persistentMetadata(instance));
     }
 
-    private static void requireSound(Instance instance) {
+    /** Checks the metadata, and returns a copy with the mark. */
+    private static Map<String, String> persistentMetadata(Instance instance) {
         WritableText.requirePairs("metadata", instance.metadata());
         CheckSpec.requireSound(instance.metadata());
+        Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
+        metadata.put(MARK, "false");
+        return metadata;
     }
 
     /** Removes a mark for the persistent mode, because readers would believe it. */

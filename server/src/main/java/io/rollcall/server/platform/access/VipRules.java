@@ -15,12 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which virtual addresses (VIPs) a caller may register. Spring finds instances by VIP, so a foreign VIP takes
  * the traffic of another application. Thread-safe.
+ *
+ * @param isRegistered tests whether an application has instances; it gets the stored name
  */
-public final class VipRules {
-    private final boolean isStrict;
-    private final Credentials credentials;
-    private final Predicate<String> isRegistered;
-
+public record VipRules(boolean isStrict, Credentials credentials, Predicate<String> isRegistered) {
     /**
      * The VIPs outside a caller's patterns, as the caller wrote them.
      *
@@ -47,13 +45,6 @@ public final class VipRules {
                     + "="
                     + caller.patternText() + "," + added + " SECRET";
         }
-    }
-
-    /** @param isRegistered tests whether an application has instances; it gets the stored name */
-    VipRules(boolean isStrict, Credentials credentials, Predicate<String> isRegistered) {
-        this.isStrict = isStrict;
-        this.credentials = credentials;
-        this.isRegistered = isRegistered;
     }
 
     /** Only the role {@code register} has patterns. All others that may register may use every VIP. */

@@ -25,12 +25,6 @@ public enum CommandVariable {
         return Optional.ofNullable(environment.get(variable())).filter(value -> !value.isBlank());
     }
 
-    public static Optional<CommandVariable> ofOption(String option) {
-        return Arrays.stream(values())
-                .filter(each -> each.option().equals(option))
-                .findFirst();
-    }
-
     static boolean isOne(String variable) {
         return Arrays.stream(values()).anyMatch(each -> each.variable().equals(variable));
     }

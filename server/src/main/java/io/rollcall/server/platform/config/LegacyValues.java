@@ -16,17 +16,11 @@ import java.util.Set;
  * whose data or fellow members use the old value must keep it. The files in the data directory and {@code raft.members}
  * show whether they do.
  */
-final class LegacyValues {
+record LegacyValues(Map<String, RawValue> found) {
     /** File that the Raft store writes into its directory; see MemberFile. */
     private static final String MEMBER_FILE = "raft-member";
 
     private static final int MAX_BYTES = 4_096;
-
-    private final Map<String, RawValue> found;
-
-    private LegacyValues(Map<String, RawValue> found) {
-        this.found = found;
-    }
 
     /** Replaces the text in {@code found} by the first release's reading where the node depends on that. */
     static void keepWhereNeeded(KeyTable table, Map<String, RawValue> found, List<String> warnings) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * trailing {@code # comment}. Earlier releases took these literally. A value stays literal, with a warning, if a node
  * may depend on that.
  */
-final class Shorthands {
+record Shorthands(Map<String, String> environment, List<String> warnings) {
     /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_.]*)(?::-?([^{}]*))?\\}");
 
@@ -23,14 +23,6 @@ final class Shorthands {
 
     /** Any text is valid here, and stored data or other servers depend on each character. */
     private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
-
-    private final Map<String, String> environment;
-    private final List<String> warnings;
-
-    Shorthands(Map<String, String> environment, List<String> warnings) {
-        this.environment = environment;
-        this.warnings = warnings;
-    }
 
     RawValue replace(Key<?> key, RawValue given) {
         String literal = given.text();

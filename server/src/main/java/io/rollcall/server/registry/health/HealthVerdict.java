@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.health;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.config.checks.Thresholds;
+import io.rollcall.server.platform.config.checks.CheckSpec.Thresholds;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict on an entry, null until there is one, and the length of the run of equal results. */

@@ -34,8 +34,4 @@ final class ChangeTimes {
     void forget(InstanceKey key) {
         nanos.remove(key);
     }
-
-    int size() {
-        return nanos.size();
-    }
 }

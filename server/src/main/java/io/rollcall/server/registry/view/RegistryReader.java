@@ -202,10 +202,7 @@ public final class RegistryReader {
 
     /** The instances of an application, given by its stored name, sorted by id, or null if it does not exist. */
     public @Nullable List<LiveInstance> instances(String application) {
-        ApplicationView view = publisher
-                .current(Namespace.ofStored(application))
-                .applications()
-                .get(application);
+        ApplicationView view = index(Namespace.ofStored(application)).get(application);
         return view == null ? null : view.instances();
     }
 
@@ -226,7 +223,7 @@ public final class RegistryReader {
 
     /** The sorted names of a namespace's applications, in upper case and without the namespace. */
     public List<String> applications(Namespace namespace) {
-        return publisher.current(namespace).applications().all().stream()
+        return index(namespace).all().stream()
                 .map(application -> Namespace.shown(application.name()))
                 .sorted()
                 .toList();
@@ -240,20 +237,18 @@ public final class RegistryReader {
      * @param application in any letter case
      */
     public List<Endpoint> endpoints(Namespace namespace, String application) {
-        ApplicationView view = application.isBlank()
-                ? null
-                : publisher.current(namespace).applications().get(namespace.stored(application));
+        ApplicationView view = application.isBlank() ? null : index(namespace).get(namespace.stored(application));
         return view == null ? List.of() : renderer.endpoints(view);
     }
 
     /** The object that each change in a namespace replaces. */
     public Object source(Namespace namespace) {
-        return publisher.current(namespace).applications();
+        return index(namespace);
     }
 
     /** The object that each change of an application replaces; null if the application does not exist. */
     public @Nullable Object source(Namespace namespace, String application) {
-        return publisher.current(namespace).applications().get(namespace.stored(application));
+        return index(namespace).get(namespace.stored(application));
     }
 
     /**

@@ -5,7 +5,7 @@ import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.platform.config.checks.Thresholds;
+import io.rollcall.server.platform.config.checks.CheckSpec.Thresholds;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -137,7 +137,7 @@ class RecentChangesTest {
             times.changed(changed.key(), i);
             recent = with(recent, changed);
         }
-        assertThat(times.size()).isEqualTo(10_000);
+        assertThat(times.expired(Long.MAX_VALUE, Integer.MAX_VALUE)).hasSize(10_000);
         assertThat(listed(recent)).hasSize(10_000);
     }
 }

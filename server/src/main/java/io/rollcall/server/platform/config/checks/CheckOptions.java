@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.config.checks;
 
 import io.rollcall.client.wire.Excerpt;
+import io.rollcall.server.platform.config.checks.CheckSpec.Thresholds;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -25,6 +25,12 @@ public record CheckSpec(
         }
     }
 
+    /** How many equal results in a row change the verdict. */
+    public record Thresholds(int healthyAfter, int unhealthyAfter) {
+        static final Thresholds DEFAULT = new Thresholds(2, 3);
+        static final int MAX = 100;
+    }
+
     static CheckSpec of(String kind) {
         return Stream.of(Kind.values())
                 .filter(each -> each.word().equals(kind))

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.platform.config.checks.CheckSpec.Thresholds;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
