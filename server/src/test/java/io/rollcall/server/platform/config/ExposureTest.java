@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.LocalNode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,11 +15,7 @@ class ExposureTest {
     private static final String SECURED = " access.file=access tls.key-file=key tls.certificates-file=certificate";
 
     private static Config config(String settings) {
-        Map<String, String> values = new LinkedHashMap<>();
-        for (String setting : settings.strip().split(" ", -1)) {
-            values.put(setting.replaceFirst("=.*", ""), setting.replaceFirst(".*?=", ""));
-        }
-        return Config.of(values);
+        return Config.of(LocalNode.settings(settings.strip().split(" ", -1)));
     }
 
     @ParameterizedTest

@@ -52,7 +52,7 @@ class DataCenterCorrectionTest {
         EncodedInstance encoded =
                 EncodedInstance.restored(INSTANCE.key(), members, InstanceStatus.UP, LeaseTerms.DEFAULT);
         LiveInstance shown = live(encoded);
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        ViewPublisher publisher = ViewFixtures.publisher();
         publisher.changed(shown);
         RegistryReader reader = reader(publisher);
 

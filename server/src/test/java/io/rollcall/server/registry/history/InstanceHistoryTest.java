@@ -22,6 +22,11 @@ class InstanceHistoryTest {
         }
     }
 
+    private void addWrite(String id, EventType type, long seq) {
+        Dot write = new Dot(new NodeId("a", 1), seq);
+        history.add(new InstanceKey("SHOP", id), new InstanceEvent(history.now(), type, "", "", write, 1));
+    }
+
     private List<EventType> of(String id) {
         return history.of(new InstanceKey("SHOP", id)).stream()
                 .map(InstanceEvent::type)
@@ -76,16 +81,9 @@ class InstanceHistoryTest {
 
     @Test
     void events_of_one_millisecond_keep_the_order_of_their_writes() {
-        NodeId writer = new NodeId("a", 1);
-        history.add(
-                new InstanceKey("SHOP", "s1"),
-                new InstanceEvent(history.now(), EventType.REGISTERED, "", "", new Dot(writer, 1), 1));
-        history.add(
-                new InstanceKey("SHOP", "s2"),
-                new InstanceEvent(history.now(), EventType.REGISTERED, "", "", new Dot(writer, 2), 1));
-        history.add(
-                new InstanceKey("SHOP", "s1"),
-                new InstanceEvent(history.now(), EventType.CANCELLED, "", "", new Dot(writer, 3), 1));
+        addWrite("s1", EventType.REGISTERED, 1);
+        addWrite("s2", EventType.REGISTERED, 2);
+        addWrite("s1", EventType.CANCELLED, 3);
 
         assertThat(comingsAndGoings("SHOP")).containsExactly("s1 REGISTERED", "s2 REGISTERED", "s1 CANCELLED");
     }

@@ -45,11 +45,12 @@ class CheckedEntriesTest {
         return node.putJson(DB + "?ephemeral=false", body);
     }
 
+    private String shownStatus() {
+        return node.json("/eureka/apps/DB").at("/application/instance/0/status").asText();
+    }
+
     private void awaitShown(String status) {
-        Eventually.until(() -> node.json("/eureka/apps/DB")
-                .at("/application/instance/0/status")
-                .asText()
-                .equals(status));
+        Eventually.until(() -> shownStatus().equals(status));
     }
 
     @Test
@@ -82,16 +83,10 @@ class CheckedEntriesTest {
         Eventually.until(() -> node.json(DB).at("/check/standing").asText().equals("REFUSED"));
         assertThat(node.json(DB).at("/check/says").asText()).contains("health.allow");
         assertThat(node.json(DB).path("health").isNull()).isTrue();
-        assertThat(node.json("/api/v1/cluster")
-                        .path("counters")
-                        .path("health.refused")
-                        .asLong())
+        assertThat(node.json("/api/v1/cluster").at("/counters/health.refused").asLong())
                 .as("the counter for alerts")
                 .isPositive();
-        assertThat(node.json("/eureka/apps/DB")
-                        .at("/application/instance/0/status")
-                        .asText())
-                .isEqualTo("UP");
+        assertThat(shownStatus()).isEqualTo("UP");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.view;
 
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +15,7 @@ class ChangeFeedTest {
 
     private static final Namespace DEV = new Namespace("Dev");
 
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = ViewFixtures.reader(publisher);
 
     @Test
@@ -78,7 +77,7 @@ class ChangeFeedTest {
         assertThat(reader.endpoints(Namespace.PUBLIC, "DEV/BILLING")).isEmpty();
         assertThat(reader.namespaces()).containsOnlyKeys(DEV, Namespace.PUBLIC);
 
-        publisher.changed(gone(shown(DEV.stored("billing"), "b", InstanceStatus.UP), 2));
+        publisher.changed(shown(DEV.stored("billing"), "b", InstanceStatus.UP).deleted(2));
         assertThat(reader.namespaces()).containsOnlyKeys(Namespace.PUBLIC);
     }
 }

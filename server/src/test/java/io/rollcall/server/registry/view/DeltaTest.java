@@ -4,7 +4,6 @@ import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
 import static io.rollcall.server.registry.view.ViewFixtures.applied;
 import static io.rollcall.server.registry.view.ViewFixtures.byKey;
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.hash;
 import static io.rollcall.server.registry.view.ViewFixtures.inParallel;
 import static io.rollcall.server.registry.view.ViewFixtures.read;
@@ -56,7 +55,7 @@ class DeltaTest {
         LiveInstance held = model.get(shown.key());
         if (held != null && random.nextInt(3) == 0) {
             model.remove(held.key());
-            publisher.changed(gone(held, updated));
+            publisher.changed(held.deleted(updated));
         } else {
             model.put(shown.key(), shown);
             publisher.changed(shown);
@@ -96,7 +95,7 @@ class DeltaTest {
         LiveInstance old = shown("APP", "old", InstanceStatus.UP);
         publisher.changed(old);
         publisher.changed(shown("APP", "between", InstanceStatus.UP));
-        publisher.changed(gone(old, 9));
+        publisher.changed(old.deleted(9));
         publisher.changed(shown("APP", "new", InstanceStatus.UP));
 
         Applications delta = read(reader, Query.DELTA, PLAIN);
@@ -124,7 +123,7 @@ class DeltaTest {
         Applications younger = read(reader, Query.DELTA, PLAIN);
         assertThat(byKey(younger)).containsOnlyKeys(new InstanceKey("APP", "two"));
         assertThat(younger.version()).isNotEqualTo(both.version());
-        publisher.changed(gone(one, 9));
+        publisher.changed(one.deleted(9));
         Applications deleted = read(reader, Query.DELTA, PLAIN);
         assertThat(deleted.version()).isNotEqualTo(younger.version());
         nanos.addAndGet(200 * SECOND);

@@ -3,7 +3,6 @@ package io.rollcall.server.registry.view;
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
 import static io.rollcall.server.registry.view.ViewFixtures.fill;
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
 import static io.rollcall.server.registry.view.ViewFixtures.reader;
 import static io.rollcall.server.registry.view.ViewFixtures.run;
@@ -83,7 +82,7 @@ class GzipAssemblyTest {
     @Test
     void compressed_answers_stay_valid_while_instances_change_and_renew() {
         RandomGenerator random = seeded(11);
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        ViewPublisher publisher = ViewFixtures.publisher();
         // Every instance has a new renewal time each time it is written.
         RegistryReader reader = new RegistryReader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
         for (int step = 0; step < 500 * Integer.getInteger("repeat", 1); step++) {
@@ -93,7 +92,7 @@ class GzipAssemblyTest {
                     random.nextBoolean() ? InstanceStatus.UP : InstanceStatus.DOWN,
                     ActionType.MODIFIED,
                     step);
-            publisher.changed(random.nextInt(4) == 0 ? gone(shown, step) : shown);
+            publisher.changed(random.nextInt(4) == 0 ? shown.deleted(step) : shown);
             for (Query query : List.of(
                     Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()))) {
                 if (reader.read(query, GZIP) != null) {
@@ -125,12 +124,12 @@ class GzipAssemblyTest {
     void a_compressed_answer_decompresses_to_the_plain_one() {
         RegistryReader reader = registryOf(300);
         assertThat(plain(reader, Query.ALL, GZIP)).isEqualTo(plain(reader, Query.ALL, PLAIN));
-        RegistryReader empty = reader(new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30)));
+        RegistryReader empty = reader(ViewFixtures.publisher());
         assertThat(plain(empty, Query.ALL, GZIP)).isEqualTo(plain(empty, Query.ALL, PLAIN));
     }
 
     private static RegistryReader registryOf(int instances) {
-        ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        ViewPublisher publisher = ViewFixtures.publisher();
         fill(publisher, 3, instances);
         return reader(publisher);
     }

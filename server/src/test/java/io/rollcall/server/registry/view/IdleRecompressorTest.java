@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IdleRecompressorTest {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = reader(publisher);
     private final ManualLoop loop = new ManualLoop();
     private final IdleRecompressor quiet = new IdleRecompressor(reader, loop);

@@ -56,7 +56,7 @@ class LargeAnswersTest {
     @CsvSource({"JSON,false", "JSON,true", "XML,false", "XML,true"})
     void an_answer_without_room_is_streamed_with_the_same_content(Rendering.Format format, boolean gzip) {
         Rendering rendering = new Rendering(format, false, gzip);
-        ViewPublisher roomy = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+        ViewPublisher roomy = ViewFixtures.publisher();
         fill(roomy, 80);
         fill(publisher, 80);
         fillTheRegistryShare();

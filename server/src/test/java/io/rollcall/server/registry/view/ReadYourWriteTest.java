@@ -21,6 +21,7 @@ import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -32,7 +33,7 @@ class ReadYourWriteTest {
     private static final int THREADS = 4;
     private static final int ROUNDS = 150;
 
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final ViewPublisher publisher = ViewFixtures.publisher();
     private final Replica replica = new Replica(
             new NodeId("a", 1),
             ReplicaSettings.DEFAULT,
@@ -61,8 +62,7 @@ class ReadYourWriteTest {
             Instance instance = Instance.of("APP", id, "host", "10.0.0.1", new Port(1, true))
                     .withMetadata(Map.of("mark", mark))
                     .withLastDirtyTimestamp(round);
-            Registration none = new Registration(InstanceStatus.UNKNOWN, 0, 0, 0, 0, 0, ActionType.ADDED, false);
-            replica.register(new RegisteredInstance(instance, none), RequestOrigin.CLIENT);
+            replica.register(Instances.registered(instance), RequestOrigin.CLIENT);
             Query query = queries.get(round % queries.size());
             assertThat(text(query, rendering)).contains(mark);
             if (round % 5 == 4) {

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.view;
 
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.seeded;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +32,7 @@ class RegistryViewTest {
                 model.put(app + "/" + id, shown);
                 assertThat(view.version()).isGreaterThan(before);
             } else if (model.remove(app + "/" + id) != null) {
-                view = with(view, gone(shown, 2));
+                view = with(view, shown.deleted(2));
                 assertThat(view.version()).isGreaterThan(before);
             }
             if (step % 200 == 0) {
@@ -41,7 +40,7 @@ class RegistryViewTest {
             }
         }
         for (LiveInstance left : List.copyOf(model.values())) {
-            view = with(view, gone(left, 2));
+            view = with(view, left.deleted(2));
         }
         check(view, new TreeMap<>());
     }

@@ -3,7 +3,6 @@ package io.rollcall.server.registry.view;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
 import static io.rollcall.server.registry.view.ViewFixtures.applied;
 import static io.rollcall.server.registry.view.ViewFixtures.byKey;
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.hash;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,7 +29,7 @@ class RemovedInstancesTest {
         for (int i = from; i < to; i++) {
             LiveInstance job = shown("JOB", "job-" + i, InstanceStatus.UP);
             publisher.changed(job);
-            publisher.changed(gone(job, 2));
+            publisher.changed(job.deleted(2));
         }
     }
 
@@ -55,7 +54,7 @@ class RemovedInstancesTest {
         publisher.changed(old);
         Map<InstanceKey, RegisteredInstance> known = read(Query.ALL);
         publisher.changed(shown("SHOP", "new", InstanceStatus.UP));
-        publisher.changed(gone(old, 2));
+        publisher.changed(old.deleted(2));
         churn(0, 1_000);
 
         Applications delta = ViewFixtures.read(reader, Query.DELTA, PLAIN);

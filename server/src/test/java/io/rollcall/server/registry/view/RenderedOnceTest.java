@@ -2,7 +2,6 @@ package io.rollcall.server.registry.view;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
-import static io.rollcall.server.registry.view.ViewFixtures.gone;
 import static io.rollcall.server.registry.view.ViewFixtures.inParallel;
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
@@ -32,7 +31,7 @@ class RenderedOnceTest {
     private static final Rendering COMPACT = new Rendering(Rendering.Format.JSON, true, true);
 
     private final AtomicInteger written = new AtomicInteger();
-    private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
+    private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = new RegistryReader(
             publisher,
             lease -> {
@@ -135,7 +134,7 @@ class RenderedOnceTest {
         for (int i = 0; i < 400; i++) {
             written.set(0);
             var shown = shown("APP0", String.format("%05d", i * 2), InstanceStatus.UP);
-            publisher.changed(i % 3 == 0 ? shown : gone(shown, 5));
+            publisher.changed(i % 3 == 0 ? shown : shown.deleted(5));
             reader.read(Query.ALL, GZIP);
             assertThat(written.get()).isLessThanOrEqualTo(3 * Block.CAPACITY);
         }
@@ -196,7 +195,7 @@ class RenderedOnceTest {
         fill(1);
         Query one = new Query.OneApplication("APP0");
         assertThat(reader.read(one, PLAIN)).isNotNull();
-        publisher.changed(gone(shown("APP0", "00000", InstanceStatus.UP), 2));
+        publisher.changed(shown("APP0", "00000", InstanceStatus.UP).deleted(2));
         assertThat(reader.read(one, PLAIN)).isNull();
         assertThat(new String(plain(reader, Query.ALL, PLAIN), StandardCharsets.UTF_8))
                 .isEqualTo("{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}");

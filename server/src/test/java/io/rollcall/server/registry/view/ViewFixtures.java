@@ -17,6 +17,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.TestProcess;
@@ -68,17 +69,6 @@ public final class ViewFixtures {
         return LEASES.start(key, LeaseTerms.DEFAULT, 0, 1, 1);
     }
 
-    static LiveInstance gone(LiveInstance shown, long updated) {
-        return new LiveInstance(
-                shown.key(),
-                shown.encoded(),
-                shown.status(),
-                shown.overriddenStatus(),
-                shown.lease(),
-                updated,
-                ActionType.DELETED);
-    }
-
     /** Publishes instances with ascending ids in the given number of applications. */
     static void fill(ViewPublisher publisher, int applications, int instances) {
         for (int i = 0; i < instances; i++) {
@@ -112,6 +102,11 @@ public final class ViewFixtures {
         return results.stream()
                 .map(result -> result.orTimeout(1, TimeUnit.MINUTES).join())
                 .toList();
+    }
+
+    /** A publisher with room for everything, whose clock stands still. */
+    public static ViewPublisher publisher() {
+        return new ViewPublisher(() -> 0, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     }
 
     public static RegistryReader reader(ViewPublisher publisher) {

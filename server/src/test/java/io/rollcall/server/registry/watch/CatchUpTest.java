@@ -52,28 +52,22 @@ class CatchUpTest {
 
     @Test
     void a_round_searches_once_for_each_position_and_accepts_few_different_positions() throws Exception {
-        WatchToken tokenBeforeChanges = tokenBeforeChanges();
+        WatchToken before = tokenBeforeChanges();
         CatchUp round = new CatchUp(
                 new PersistentEntries(change -> {}, rig.loop, new InstanceHistory(InstantSource.system(), 0)),
                 new WatchJson(rig.json),
-                tokenBeforeChanges.minute());
+                before.minute());
         for (int i = 0; i < 500; i++) {
             WatchFilter filter = WatchRig.vips("vip-" + i);
             int fingerprint = filter.text().hashCode();
-            round.join(watcher(
-                    filter,
-                    new WatchToken(
-                            fingerprint,
-                            tokenBeforeChanges.minute(),
-                            tokenBeforeChanges.position(),
-                            tokenBeforeChanges.raftAll(),
-                            tokenBeforeChanges.raftMost())));
+            WatchToken token = new WatchToken(fingerprint, before.minute(), before.position(), before.raftAll(), before.raftMost());
+            round.join(watcher(filter, token));
         }
         assertThat(round.isFull()).isFalse();
 
         int positions = 1;
         while (!round.isFull()) {
-            round.join(watcher(WatchFilter.ALL, altered(tokenBeforeChanges, positions)));
+            round.join(watcher(WatchFilter.ALL, altered(before, positions)));
             positions++;
         }
         assertThat(positions).isLessThan(20);
@@ -88,10 +82,10 @@ class CatchUpTest {
 
     @Test
     void watchers_at_many_different_positions_all_receive_what_they_missed() throws Exception {
-        WatchToken tokenBeforeChanges = tokenBeforeChanges();
+        WatchToken before = tokenBeforeChanges();
         List<ScriptedConnection> back = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            back.add(rig.stream(WatchFilter.ALL, altered(tokenBeforeChanges, i)));
+            back.add(rig.stream(WatchFilter.ALL, altered(before, i)));
         }
 
         rig.pass(Duration.ofSeconds(1));
@@ -103,8 +97,8 @@ class CatchUpTest {
 
     @Test
     void missed_changes_are_rendered_as_the_watcher_reads_them() throws Exception {
-        WatchToken tokenBeforeChanges = tokenBeforeChanges();
-        ScriptedConnection slow = rig.stream(WatchFilter.ALL, tokenBeforeChanges);
+        WatchToken before = tokenBeforeChanges();
+        ScriptedConnection slow = rig.stream(WatchFilter.ALL, before);
         // One beat and one event.
         slow.accept(2);
 
