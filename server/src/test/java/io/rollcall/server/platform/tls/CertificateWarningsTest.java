@@ -40,11 +40,15 @@ class CertificateWarningsTest {
         return new CertificateWarnings(config, clock, () -> List.of(ownHosts));
     }
 
+    private static Instant endOf(TestIdentity identity) throws IOException {
+        return PemFile.certificates(identity.certificate()).get(0).getNotAfter().toInstant();
+    }
+
     @Test
-    void an_end_is_announced_from_60_days_before_and_each_day_anew() {
+    void an_end_is_announced_from_60_days_before_and_each_day_anew() throws IOException {
         TestIdentity identity = authority.issue("node", "ip:10.0.0.1", 300);
         CertificateWarnings warnings = warnings(identity);
-        Instant end = now.plus(Duration.ofDays(300)).truncatedTo(ChronoUnit.DAYS);
+        Instant end = endOf(identity).truncatedTo(ChronoUnit.DAYS);
 
         now = end.minus(Duration.ofDays(61));
         warnings.check();
@@ -70,10 +74,7 @@ class CertificateWarningsTest {
     @Test
     void a_short_lived_certificate_warns_in_the_last_quarter_of_its_life() throws IOException {
         TestIdentity twelveDays = authority.issue("node", "ip:10.0.0.1", 2);
-        Instant end = PemFile.certificates(twelveDays.certificate())
-                .get(0)
-                .getNotAfter()
-                .toInstant();
+        Instant end = endOf(twelveDays);
         CertificateWarnings warnings = warnings(twelveDays);
 
         now = end.minus(Duration.ofDays(3)).minusSeconds(1);
@@ -133,7 +134,7 @@ class CertificateWarningsTest {
     }
 
     @Test
-    void the_last_day_of_the_raft_certificate_is_known_after_the_first_check() {
+    void the_last_day_of_the_raft_certificate_is_known_after_the_first_check() throws IOException {
         TestIdentity identity = authority.issue("member", "ip:10.0.0.1", 100);
         Config config = Config.of(
                 Map.of("raft.tls-certificates-file", identity.certificate().toString()));
@@ -142,7 +143,6 @@ class CertificateWarningsTest {
 
         warnings.check();
 
-        LocalDate end = LocalDate.ofInstant(now.plus(Duration.ofDays(100)), ZoneOffset.UTC);
-        assertThat(warnings.raftEnd().orElseThrow()).isBetween(end.minusDays(1), end);
+        assertThat(warnings.raftEnd()).contains(LocalDate.ofInstant(endOf(identity), ZoneOffset.UTC));
     }
 }

@@ -31,7 +31,7 @@ enum Misbehaviour {
         return switch (this) {
             case STATUS_500 -> aResponse().withStatus(500);
             case BUSY -> aResponse().withStatus(503).withHeader("Retry-After", "1");
-            case REDIRECT -> aResponse().withStatus(302).withHeader("Location", "http://127.0.0.1:1/");
+            case REDIRECT -> aResponse().withStatus(302).withHeader("Location", "/elsewhere");
             case SILENT -> aResponse().withFixedDelay(30_000);
             case DRIPPING -> aResponse().withChunkedDribbleDelay(50, 30_000).withBody("x".repeat(50));
             case RESET -> aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER);

@@ -11,6 +11,7 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -159,10 +160,12 @@ class PeersOverHttpTest {
 
     @Test
     void a_restarted_peer_gets_a_new_session_without_a_failed_request() {
-        int port = receiver().port();
+        int port = Ports.free();
+        Map<String, String> samePort = Map.of("port", String.valueOf(port));
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), samePort, this::echo);
         assertAnswered(sender.send(port, "one"), "batch says one");
         receiver().close();
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("port", String.valueOf(port)), this::echo);
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), samePort, this::echo);
 
         // Requests in flight during the restart may be lost. Requests to the new node are not.
         PeerReply reply = sender.send(port, "two");
@@ -182,7 +185,7 @@ class PeersOverHttpTest {
 
         assertThat(running.refused(PeerRefusal.SECRET)).isEqualTo(1);
         assertThat(asked).isEmpty();
-        assertFailed(sender.send(1, "hi"), "cannot connect");
+        assertFailed(sender.send(Ports.free(), "hi"), "cannot connect");
     }
 
     @Test
@@ -372,7 +375,7 @@ class PeersOverHttpTest {
 
     @Test
     void a_late_or_incomplete_body_has_no_effect() throws Exception {
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.body-time", "500ms"), this::echo);
+        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.body-time", "2s"), this::echo);
         assertAnswered(sender.send(wire().port(), "first"), "batch says first");
         wire().heardThere();
         // Reuses the sender's valid number in a request whose body is shorter than its declared length.

@@ -6,6 +6,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -55,8 +56,8 @@ class CheckedEntriesTest {
 
     @Test
     void an_unreachable_entry_is_shown_as_down_and_later_as_up_without_a_log_entry() throws Exception {
-        ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        int port = listening.getLocalPort();
+        int port = Ports.free();
+        ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
         register("127.0.0.1", port, Map.of()).expect(200);
         Eventually.until(() -> node.json(DB).path("health").asText().equals("UP"));
         long seq = node.json("/api/v1/raft").path("seq").asLong();
@@ -101,7 +102,7 @@ class CheckedEntriesTest {
 
     @Test
     void a_restarted_node_answers_no_reads_before_it_has_its_entries() throws Exception {
-        register("127.0.0.1", 1, Map.of("rollcall.check", "none")).expect(200);
+        register("127.0.0.1", Ports.free(), Map.of("rollcall.check", "none")).expect(200);
         node.close();
 
         node = started();
