@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the model without a server: each deviation changes an answer or a view in the default walks. The walks
  * therefore detect a server that lacks a deviation or has one that should be off.
  */
+@Tag("system")
 class DeviationsMatterTest {
 
     private static final int DEFAULT_SEEDS = 200;

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real DNS client against a name server in the test. */
@@ -117,6 +118,7 @@ class JdkDnsTest {
     }
 
     @Test
+    @Tag("system")
     void a_silent_name_server_times_out() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             JdkDns dns = new JdkDns("dns://127.0.0.1:" + silent.getLocalPort());

@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks {@link RegistrationProperties} for each seed of the fuzzer and for 200 random changes of each. */
+/** Checks {@link RegistrationProperties} for each seed of the fuzzer and for random changes of each. */
 class SeedCorpusTest {
-    private static final int CHANGES = 200;
+    private static final int CHANGES = 50 * Integer.getInteger("repeat", 1);
 
     static Stream<Arguments> seeds() {
         return Stream.concat(

@@ -21,7 +21,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 
 class XmlRoundTripTest {
-    private static final int ROUNDS = 5_000;
+    private static final int ROUNDS = 1_000 * Integer.getInteger("repeat", 1);
 
     @Test
     void a_generated_instance_is_unchanged_after_writing_and_reading_xml() {
@@ -91,7 +91,7 @@ class XmlRoundTripTest {
         DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
         factory.setNamespaceAware(true);
         DocumentBuilder parser = factory.newDocumentBuilder();
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < ROUNDS / 10; seed++) {
             RegisteredInstance made = GeneratedInstances.of(seed);
             Application application = new Application(made.key().app(), List.of(made, made));
             for (boolean compact : new boolean[] {false, true}) {

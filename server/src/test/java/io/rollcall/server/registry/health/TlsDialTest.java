@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,23 +37,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsDialTest {
     private static TestIdentity named;
     private static TestIdentity numbered;
-    private WireMockServer server = new WireMockServer();
+
+    @AutoClose("stop")
+    private static WireMockServer namedServer;
+
+    @AutoClose("stop")
+    private static WireMockServer numberedServer;
+
+    private WireMockServer server = namedServer;
+
+    @AutoClose
     private DialerRig rig = DialerRig.withDefaultTrust();
 
     @BeforeAll
     static void make(@TempDir Path folder) throws Exception {
         named = TestIdentity.create(folder, "named", "dns:db.example");
         numbered = TestIdentity.create(folder, "numbered", "ip:127.0.0.1");
+        namedServer = TlsMock.start(named);
+        numberedServer = TlsMock.start(numbered);
     }
 
-    @AfterEach
-    void stop() {
-        rig.close();
-        server.stop();
-    }
-
-    private void serving(TestIdentity identity, ResponseDefinitionBuilder answer) {
-        server = TlsMock.start(identity);
+    private void serving(WireMockServer which, ResponseDefinitionBuilder answer) {
+        server = which;
+        server.resetAll();
         server.stubFor(get(urlEqualTo("/health")).willReturn(answer));
     }
 
@@ -73,7 +80,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void a_trusted_certificate_with_the_host_name_is_healthy(String protocol) throws Exception {
-        serving(named, aResponse().withStatus(204));
+        serving(namedServer, aResponse().withStatus(204));
         trust(protocol, named);
 
         assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 204"));
@@ -83,7 +90,7 @@ class TlsDialTest {
 
     @Test
     void an_unexpected_status_is_unhealthy() throws Exception {
-        serving(named, aResponse().withStatus(302).withHeader("Location", "https://127.0.0.1:1/"));
+        serving(namedServer, aResponse().withStatus(302).withHeader("Location", "/health"));
         trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "it answers 302");
@@ -93,7 +100,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "no name", "a_b", "-", "db.example.", "x\r\nX-Evil: 1", ""})
     void without_a_valid_host_name_the_certificate_must_contain_the_address(String host) throws Exception {
-        serving(numbered, aResponse());
+        serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
         assertThat(dial(server.httpsPort(), host)).isEqualTo(CheckResult.good("answers 200"));
@@ -105,7 +112,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void a_certificate_for_another_name_is_unhealthy_and_no_request_is_sent(String protocol) throws Exception {
-        serving(named, aResponse());
+        serving(namedServer, aResponse());
         trust(protocol, named);
 
         assertBad(dial(server.httpsPort(), "other.example"), "its TLS is not trusted");
@@ -115,7 +122,7 @@ class TlsDialTest {
 
     @Test
     void a_host_name_that_is_too_long_is_ignored() throws Exception {
-        serving(numbered, aResponse());
+        serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
         assertThat(dial(server.httpsPort(), "x".repeat(64))).isEqualTo(CheckResult.good("answers 200"));
@@ -124,7 +131,7 @@ class TlsDialTest {
 
     @Test
     void an_untrusted_certificate_is_unhealthy_and_no_request_is_sent() throws Exception {
-        serving(named, aResponse());
+        serving(namedServer, aResponse());
         trust("TLS", numbered);
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
 
@@ -136,7 +143,7 @@ class TlsDialTest {
 
     @Test
     void a_plain_http_port_is_unhealthy_for_https() throws Exception {
-        serving(named, aResponse());
+        serving(namedServer, aResponse());
         trust("TLS", named);
 
         assertThat(dial(server.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
@@ -144,7 +151,7 @@ class TlsDialTest {
 
     @Test
     void a_connection_that_breaks_after_the_handshake_is_unhealthy() throws Exception {
-        serving(named, aResponse().withFault(Fault.EMPTY_RESPONSE));
+        serving(namedServer, aResponse().withFault(Fault.EMPTY_RESPONSE));
         trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "the connection broke");
@@ -152,7 +159,7 @@ class TlsDialTest {
 
     @Test
     void a_long_body_is_not_read() throws Exception {
-        serving(named, aResponse().withBody(new byte[4 << 20]));
+        serving(namedServer, aResponse().withBody(new byte[4 << 20]));
         trust("TLS", named);
 
         assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 200"));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class CheckedEntriesTest {
     }
 
     @Test
+    @Tag("system")
     void an_unreachable_entry_is_shown_as_down_and_later_as_up_without_a_log_entry() throws Exception {
         int port = Ports.free();
         ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts a member of a lost group without its peers, so that its entries can be saved. */
+@Tag("system")
 class MemberOnItsOwnTest {
     private static final Instance DB = Instance.of("DB", "db-1", "db.example", "10.0.0.1", new Port(5432, true));
 

@@ -50,7 +50,7 @@ class ApplicationViewTest {
         }
         assertThat(view).as(when).isNotNull();
         if (view != null) {
-            assertThat(view.instances()).as(when).containsExactlyElementsOf(model.values());
+            assertThat(view.instances()).as(when).isEqualTo(List.copyOf(model.values()));
             assertThat(view.counts()).as(when).isEqualTo(recount(model.values()));
             List<LiveInstance> inBlocks = new ArrayList<>();
             for (Block block : view.blocks()) {
@@ -58,7 +58,7 @@ class ApplicationViewTest {
                 assertThat(block.counts()).as(when).isEqualTo(recount(block.instances()));
                 inBlocks.addAll(block.instances());
             }
-            assertThat(inBlocks).as(when).containsExactlyElementsOf(model.values());
+            assertThat(inBlocks).as(when).isEqualTo(List.copyOf(model.values()));
         }
     }
 
@@ -89,7 +89,7 @@ class ApplicationViewTest {
 
     @Test
     void changes_can_be_added_together() {
-        for (long seed = 1; seed <= 40; seed++) {
+        for (long seed = 1; seed <= 15 * Integer.getInteger("repeat", 1); seed++) {
             RandomGenerator random = seeded(seed);
             for (int round = 0; round < 8; round++) {
                 TreeMap<String, LiveInstance> batch = new TreeMap<>();

@@ -70,7 +70,7 @@ class DeltaTest {
         TreeMap<InstanceKey, LiveInstance> model = new TreeMap<>();
         List<Moment> moments = new ArrayList<>();
         for (int step = 0; step < 200; step++) {
-            nanos.addAndGet(random.nextLong(3 * SECOND));
+            nanos.addAndGet(random.nextLong(20 * SECOND));
             if (random.nextInt(4) > 0) {
                 change(random, "APP" + random.nextInt(5), model);
             }

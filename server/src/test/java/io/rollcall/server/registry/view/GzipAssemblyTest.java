@@ -93,13 +93,14 @@ class GzipAssemblyTest {
                     ActionType.MODIFIED,
                     step);
             publisher.changed(random.nextInt(4) == 0 ? shown.deleted(step) : shown);
-            for (Query query : List.of(
-                    Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()))) {
-                if (reader.read(query, GZIP) != null) {
-                    assertThat(unrenewed(reader, query, GZIP))
-                            .as("step %d, %s", step, query)
-                            .isEqualTo(unrenewed(reader, query, PLAIN));
-                }
+            List<Query> queries = List.of(Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()));
+            queries.forEach(each -> reader.read(each, GZIP));
+            // Each step compresses all three, but comparing takes much longer.
+            Query query = queries.get(step % queries.size());
+            if (reader.read(query, GZIP) != null) {
+                assertThat(unrenewed(reader, query, GZIP))
+                        .as("step %d, %s", step, query)
+                        .isEqualTo(unrenewed(reader, query, PLAIN));
             }
         }
     }

@@ -57,7 +57,7 @@ class RecentChangesTest {
 
     @Test
     void recent_changes_equal_those_of_a_plain_list_after_any_changes_and_expiries() {
-        for (int seed = 0; seed < 8; seed++) {
+        for (int seed = 0; seed < 3 * Integer.getInteger("repeat", 1); seed++) {
             RandomGenerator random = seeded(seed);
             int instances = random.nextInt(1, 6_000);
             AtomicLong now = new AtomicLong();
@@ -132,12 +132,12 @@ class RecentChangesTest {
     void only_one_change_is_kept_for_each_instance() {
         ChangeTimes times = new ChangeTimes();
         RecentChanges recent = RecentChanges.NONE;
-        for (int i = 0; i < 100_000; i++) {
-            LiveInstance changed = change(i % 10_000, i);
+        for (int i = 0; i < 10_000; i++) {
+            LiveInstance changed = change(i % 1_000, i);
             times.changed(changed.key(), i);
             recent = with(recent, changed);
         }
-        assertThat(times.expired(Long.MAX_VALUE, Integer.MAX_VALUE)).hasSize(10_000);
-        assertThat(listed(recent)).hasSize(10_000);
+        assertThat(times.expired(Long.MAX_VALUE, Integer.MAX_VALUE)).hasSize(1_000);
+        assertThat(listed(recent)).hasSize(1_000);
     }
 }

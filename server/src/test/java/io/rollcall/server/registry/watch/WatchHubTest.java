@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,6 +59,7 @@ class WatchHubTest {
 
     /** Takes a few seconds. If each look-up compared all filters, it would take many minutes. */
     @Test
+    @Tag("system")
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void filters_with_equal_hash_codes_cost_no_more_than_others() {
         List<ScriptedConnection> watchers = new ArrayList<>();
