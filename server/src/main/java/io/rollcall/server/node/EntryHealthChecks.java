@@ -27,13 +27,11 @@ import java.util.TreeSet;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the health checks of the persistent entries. Starts no thread before the first entry. */
-final class EntryHealthChecks implements PersistentEntries.Follower {
+/** Creates the health checks of the persistent entries from the parts of a node. */
+final class EntryHealthChecks {
+    private EntryHealthChecks() {}
 
-    private final CheckScheduler checks;
-    private volatile boolean started;
-
-    EntryHealthChecks(Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
+    static CheckScheduler scheduler(Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
         Loop loop = environment.loop("health-checks");
         int parallel = config.get(Keys.HEALTH_PARALLEL);
         NetworkDialer dialer = new NetworkDialer(loop, environment.threads("health-dials", parallel), () ->
@@ -54,7 +52,7 @@ final class EntryHealthChecks implements PersistentEntries.Follower {
                 replica.note(key, verdict);
             }
         };
-        checks = new CheckScheduler(
+        return new CheckScheduler(
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 dialer,
@@ -83,29 +81,5 @@ final class EntryHealthChecks implements PersistentEntries.Follower {
         Set<String> both = new TreeSet<>(ready);
         both.retainAll(members.stream().map(StoreStatus.MemberAt::id).toList());
         return both.isEmpty() ? ready : both;
-    }
-
-    @Override
-    public void entryIs(PersistentEntry entry) {
-        if (!started) {
-            started = true;
-            checks.start();
-        }
-        checks.entryIs(entry.key(), entry.encoded().members(), entry::instance);
-    }
-
-    @Override
-    public void entryGone(InstanceKey key) {
-        checks.entryGone(key);
-    }
-
-    @Override
-    public Map<String, Long> counters() {
-        return checks.counters();
-    }
-
-    @Override
-    public Optional<CheckState> check(InstanceKey key) {
-        return checks.state(key);
     }
 }

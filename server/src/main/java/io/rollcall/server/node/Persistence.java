@@ -14,6 +14,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.persistent.EntryHeap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class Persistence implements AutoCloseable {
                 RaftEnvironment.of(environment.wall(), environment.random())
                         .withNodes(node -> urlOf(node, peers.view(), port))
                         .withHeap(new EntryHeap(core.budget(), core.replica()))));
-        EntryHealthChecks checks = new EntryHealthChecks(config, environment, core.replica(), store, peers);
+        CheckScheduler checks = EntryHealthChecks.scheduler(config, environment, core.replica(), store, peers);
         StoreCatchUp catchUp = new StoreCatchUp(config, store, loop);
         started = new Started(store, catchUp);
         core.entries().join(core.replica(), store, checks);

@@ -71,12 +71,6 @@ public final class TlsFiles {
         trusted.ifPresent(file -> file.watch(loop, loop::execute));
     }
 
-    /** Looks at the files now. Blocks. */
-    public void refresh() {
-        identity.ifPresent(IdentityFiles::refresh);
-        trusted.ifPresent(TrustedFile::refresh);
-    }
-
     /** The certificate of this node; empty if it serves plain HTTP. */
     public Optional<IdentityFiles> identity() {
         return identity;

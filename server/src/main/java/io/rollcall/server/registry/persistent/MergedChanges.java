@@ -17,6 +17,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.history.EntryHistory;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
     /** What a change of a persistent entry affects. None of it may block, because callers hold locks. */
     record Affected(
             Replica replica,
-            PersistentEntries.Follower follower,
+            CheckScheduler checks,
             ReleasedInstances released,
             DuplicateRemover duplicates) {}
 
@@ -180,7 +181,9 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
         Shown before = persistent.put(key, new Shown(entry, now));
         bytes.addAndGet(EntryFootprint.of(entry) - (before == null ? 0 : EntryFootprint.of(before.entry)));
         view.changed(now);
-        affected().follower.entryIs(entry);
+        // A node without entries starts no thread for checks.
+        affected().checks.start();
+        affected().checks.entryIs(key, entry.encoded().members(), entry::instance);
         // Called even if the replica shows no instance, because it may hold a hidden one.
         affected().duplicates.check(key);
     }
@@ -193,7 +196,7 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
         bytes.addAndGet(-EntryFootprint.of(gone.entry));
         LiveInstance ephemeral = affected().replica.get(key);
         view.changed(ephemeral == null ? gone.instance.deleted(gone.instance.lastUpdatedMillis()) : ephemeral);
-        affected().follower.entryGone(key);
+        affected().checks.entryGone(key);
         loop.execute(() -> {
             if (!isPersistent(key)) {
                 affected().replica.note(key, null);

@@ -17,6 +17,7 @@ import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -38,28 +39,8 @@ public final class PersistentEntries {
     private final Loop loop;
     private final EntryHistory history;
     private volatile @Nullable PersistentStore store;
-    private volatile Follower follower = NOBODY;
+    private volatile @Nullable CheckScheduler checks;
     private volatile String missingBecause = "this node keeps no persistent entries";
-
-    /**
-     * Receives changes of persistent entries, to check their health. The store calls in order, on one of its threads;
-     * implementations must return quickly and leave the work to another thread.
-     */
-    public interface Follower {
-        default void entryIs(PersistentEntry entry) {}
-
-        default void entryGone(InstanceKey key) {}
-
-        default Optional<CheckState> check(InstanceKey key) {
-            return Optional.empty();
-        }
-
-        default Map<String, Long> counters() {
-            return Map.of();
-        }
-    }
-
-    public static final Follower NOBODY = new Follower() {};
 
     /** @param loop runs work that must not run under the caller's lock */
     public PersistentEntries(ChangeListener view, Loop loop, InstanceHistory history) {
@@ -78,14 +59,14 @@ public final class PersistentEntries {
     }
 
     /**
-     * Connects the replica and the store. Must be called once, before either changes. No constructor can take them: the
-     * replica needs this object first, and the store opens only after the HTTP port.
+     * Connects the replica, the store and the health checks. Must be called once, before any change. No constructor can
+     * take them: the replica needs this object first, and the store opens only after the HTTP port.
      */
-    public void join(Replica replica, PersistentStore newStore, Follower newFollower) {
+    public void join(Replica replica, PersistentStore newStore, CheckScheduler newChecks) {
         store = newStore;
-        follower = newFollower;
+        checks = newChecks;
         DuplicateRemover duplicates = new DuplicateRemover(replica, newStore, this::holds, loop);
-        changes.join(new MergedChanges.Affected(replica, newFollower, released, duplicates));
+        changes.join(new MergedChanges.Affected(replica, newChecks, released, duplicates));
         newStore.listen(changes);
     }
 
@@ -111,11 +92,12 @@ public final class PersistentEntries {
     }
 
     public Optional<CheckState> check(InstanceKey key) {
-        return follower.check(key);
+        return Optional.ofNullable(checks).flatMap(scheduler -> scheduler.state(key));
     }
 
     public Map<String, Long> counters() {
-        return follower.counters();
+        CheckScheduler scheduler = checks;
+        return scheduler == null ? Map.of() : scheduler.counters();
     }
 
     public int size() {

@@ -69,10 +69,10 @@ class ReplacedCertificatesTest {
             threads.forEach(Thread::start);
             for (TestIdentity next : identities) {
                 Files.copy(next.certificate(), certificate, StandardCopyOption.REPLACE_EXISTING);
-                node.tls.refresh();
+                node.tls.identity().orElseThrow().refresh();
                 awaitRenewals(renewals);
                 Files.copy(next.key(), key, StandardCopyOption.REPLACE_EXISTING);
-                node.tls.refresh();
+                node.tls.identity().orElseThrow().refresh();
                 awaitRenewals(renewals);
                 assertThat(shownBy(node.port())).isEqualTo("CN=node-" + identities.indexOf(next));
             }
