@@ -4,7 +4,6 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.PersistentStore;
-import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.Replica;
@@ -14,13 +13,9 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckSettings;
-import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.health.NetworkDialer;
 import io.rollcall.server.registry.health.VerdictStore;
-import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -31,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class EntryHealthChecks {
     private EntryHealthChecks() {}
 
-    static CheckScheduler scheduler(Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
+    static CheckScheduler scheduler(
+            Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
         Loop loop = environment.loop("health-checks");
         int parallel = config.get(Keys.HEALTH_PARALLEL);
         NetworkDialer dialer = new NetworkDialer(loop, environment.threads("health-dials", parallel), () ->

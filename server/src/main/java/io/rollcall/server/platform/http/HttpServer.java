@@ -31,7 +31,6 @@ import io.rollcall.server.platform.http.route.RouteTable;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
-import io.rollcall.server.platform.memory.HeapBudget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -107,8 +106,7 @@ public final class HttpServer implements AutoCloseable {
         Duration bodyTime = config.get(Keys.LIMIT_BODY_TIME);
         StrictCodec.install(
                 listener,
-                new StrictCodec.Limits(
-                        shared.tuning().firstByte(), bodyTime, BodyLimit.BATCH.bytes(config)),
+                new StrictCodec.Limits(shared.tuning().firstByte(), bodyTime, BodyLimit.BATCH.bytes(config)),
                 plainPaths(routes, contextPath),
                 this::provesLogin,
                 times,

@@ -20,7 +20,6 @@ import io.rollcall.server.platform.http.wire.RequestDeadline;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.measurement.LimitHits;
-import io.rollcall.server.platform.memory.HeapBudget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;

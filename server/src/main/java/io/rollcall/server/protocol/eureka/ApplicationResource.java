@@ -20,7 +20,6 @@ import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.GET;

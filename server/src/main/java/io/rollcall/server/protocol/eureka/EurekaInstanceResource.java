@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -12,7 +11,6 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -1,12 +1,9 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.Answer;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.GET;

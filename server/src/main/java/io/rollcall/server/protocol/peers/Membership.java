@@ -105,7 +105,8 @@ final class Membership implements Feature.Part, Peers {
                 settings(config, node.budget()),
                 node.deliveries()::watching);
         replicator.onAcknowledged(acknowledgements::add);
-        Lookup lookup = new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
+        Lookup lookup =
+                new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
         discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::told);
         node.registry().guardNamespaces(this::obstacleToNamespaces);
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);

@@ -49,11 +49,7 @@ final class MergedChanges implements ChangeListener, PersistentKeys, AppliedList
     private record Shown(PersistentEntry entry, LiveInstance instance) {}
 
     /** What a change of a persistent entry affects. None of it may block, because callers hold locks. */
-    record Affected(
-            Replica replica,
-            CheckScheduler checks,
-            ReleasedInstances released,
-            DuplicateRemover duplicates) {}
+    record Affected(Replica replica, CheckScheduler checks, ReleasedInstances released, DuplicateRemover duplicates) {}
 
     /** @param loop runs work that must not run under the caller's lock */
     MergedChanges(ChangeListener view, Loop loop, EntryHistory history) {

@@ -108,14 +108,12 @@ public final class DeliveryTracker {
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
         Pollers.Polling polling = hub.pollers().count();
-        CompletableFuture<Delivery> check =
-                source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                        ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
-                        : checks.getIfPresent(query.number());
+        CompletableFuture<Delivery> check = source.mayBeRead() && source.includes(query.upTo(), query.raft())
+                ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
+                : checks.getIfPresent(query.number());
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;
-        int behind =
-                audiences.stream().mapToInt(Audience::watchers).sum();
+        int behind = audiences.stream().mapToInt(Audience::watchers).sum();
         if (check != null) {
             Delivery result = check.getNow(null);
             state = result == null || result.behind() > 0 ? Watching.State.TELLING : Watching.State.TOLD;

@@ -3,9 +3,7 @@ package io.rollcall.server.registry.watch;
 import io.rollcall.server.registry.format.JsonBytes;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.function.BiConsumer;
 
 /**

@@ -71,11 +71,7 @@ public final class WatchHub implements Audience {
     private boolean ticking;
 
     public WatchHub(
-            WatchSource source,
-            Function<LiveInstance, byte[]> json,
-            Loop loop,
-            InstantSource wall,
-            Config config) {
+            WatchSource source, Function<LiveInstance, byte[]> json, Loop loop, InstantSource wall, Config config) {
         this.source = source;
         this.json = json;
         this.loop = loop;

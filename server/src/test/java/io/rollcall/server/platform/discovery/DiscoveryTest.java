@@ -47,8 +47,8 @@ class DiscoveryTest {
     }
 
     private Discovery started(String peers) {
-        Discovery discovery =
-                new Discovery(PeerSource.parse(peers, AddressForm.NODE), new Lookup(dns, AddressForm.NODE, "http"), loop, told::add);
+        Discovery discovery = new Discovery(
+                PeerSource.parse(peers, AddressForm.NODE), new Lookup(dns, AddressForm.NODE, "http"), loop, told::add);
         discovery.start();
         return discovery;
     }

@@ -14,12 +14,11 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

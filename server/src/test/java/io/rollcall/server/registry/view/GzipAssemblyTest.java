@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.format.WholeDocuments;
@@ -24,7 +23,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -93,7 +91,8 @@ class GzipAssemblyTest {
                     ActionType.MODIFIED,
                     step);
             publisher.changed(random.nextInt(4) == 0 ? shown.deleted(step) : shown);
-            List<Query> queries = List.of(Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()));
+            List<Query> queries = List.of(
+                    Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()));
             queries.forEach(each -> reader.read(each, GZIP));
             // Each step compresses all three, but comparing takes much longer.
             Query query = queries.get(step % queries.size());

@@ -60,7 +60,8 @@ class CatchUpTest {
         for (int i = 0; i < 500; i++) {
             WatchFilter filter = WatchRig.vips("vip-" + i);
             int fingerprint = filter.text().hashCode();
-            WatchToken token = new WatchToken(fingerprint, before.minute(), before.position(), before.raftAll(), before.raftMost());
+            WatchToken token = new WatchToken(
+                    fingerprint, before.minute(), before.position(), before.raftAll(), before.raftMost());
             round.join(watcher(filter, token));
         }
         assertThat(round.isFull()).isFalse();

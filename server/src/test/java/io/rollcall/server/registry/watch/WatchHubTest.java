@@ -123,8 +123,7 @@ class WatchHubTest {
         rig.settle();
         rig.register("SHOP", "shop-1");
 
-        CompletableFuture<Audience.Delivery> delivery =
-                rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
+        CompletableFuture<Audience.Delivery> delivery = rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.settle();
 
         assertThat(delivery).isCompletedWithValue(new Audience.Delivery(1, 0));
@@ -159,8 +158,7 @@ class WatchHubTest {
         rig.settle();
         slow.drained = false;
 
-        CompletableFuture<Audience.Delivery> delivery =
-                rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
+        CompletableFuture<Audience.Delivery> delivery = rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
         rig.pass(Duration.ofSeconds(9));
 
         assertThat(delivery).isNotDone();

@@ -42,12 +42,7 @@ final class WatchRig {
                 () -> true);
         replica = core.replica();
         // A hub of its own, because the tests decide how an instance is rendered.
-        hub = new WatchHub(
-                core.source(),
-                shown -> json.apply(shown),
-                loop,
-                wall,
-                config);
+        hub = new WatchHub(core.source(), shown -> json.apply(shown), loop, wall, config);
     }
 
     static byte[] utf8(String text) {

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.eureka.servers;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaItem;
@@ -12,7 +11,6 @@ import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -23,7 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the same requests as another Eureka server. Limits the time and the size of answers. */
