@@ -43,8 +43,6 @@ class TlsDialTest {
     @AutoClose("stop")
     private static WireMockServer numberedServer;
 
-    private WireMockServer server = namedServer;
-
     @AutoClose
     private DialerRig rig = DialerRig.withDefaultTrust();
 
@@ -56,10 +54,10 @@ class TlsDialTest {
         numberedServer = TlsMock.start(numbered);
     }
 
-    private void serving(WireMockServer which, ResponseDefinitionBuilder answer) {
-        server = which;
+    private static WireMockServer serving(WireMockServer server, ResponseDefinitionBuilder answer) {
         server.resetAll();
         server.stubFor(get(urlEqualTo("/health")).willReturn(answer));
+        return server;
     }
 
     private void trust(String protocol, TestIdentity... identities) throws Exception {
@@ -79,7 +77,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void a_trusted_certificate_with_the_host_name_is_healthy(String protocol) throws Exception {
-        serving(namedServer, aResponse().withStatus(204));
+        WireMockServer server = serving(namedServer, aResponse().withStatus(204));
         trust(protocol, named);
 
         assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 204"));
@@ -89,7 +87,7 @@ class TlsDialTest {
 
     @Test
     void an_unexpected_status_is_unhealthy() throws Exception {
-        serving(namedServer, aResponse().withStatus(302).withHeader("Location", "/health"));
+        WireMockServer server = serving(namedServer, aResponse().withStatus(302).withHeader("Location", "/health"));
         trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "it answers 302");
@@ -99,7 +97,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "no name", "a_b", "-", "db.example.", "x\r\nX-Evil: 1", ""})
     void without_a_valid_host_name_the_certificate_must_contain_the_address(String host) throws Exception {
-        serving(numberedServer, aResponse());
+        WireMockServer server = serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
         assertThat(dial(server.httpsPort(), host)).isEqualTo(CheckResult.good("answers 200"));
@@ -111,7 +109,7 @@ class TlsDialTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
     void a_certificate_for_another_name_is_unhealthy_and_no_request_is_sent(String protocol) throws Exception {
-        serving(namedServer, aResponse());
+        WireMockServer server = serving(namedServer, aResponse());
         trust(protocol, named);
 
         assertBad(dial(server.httpsPort(), "other.example"), "its TLS is not trusted");
@@ -121,7 +119,7 @@ class TlsDialTest {
 
     @Test
     void a_host_name_that_is_too_long_is_ignored() throws Exception {
-        serving(numberedServer, aResponse());
+        WireMockServer server = serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
         assertThat(dial(server.httpsPort(), "x".repeat(64))).isEqualTo(CheckResult.good("answers 200"));
@@ -130,7 +128,7 @@ class TlsDialTest {
 
     @Test
     void an_untrusted_certificate_is_unhealthy_and_no_request_is_sent() throws Exception {
-        serving(namedServer, aResponse());
+        WireMockServer server = serving(namedServer, aResponse());
         trust("TLS", numbered);
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
 
@@ -142,7 +140,7 @@ class TlsDialTest {
 
     @Test
     void a_plain_http_port_is_unhealthy_for_https() throws Exception {
-        serving(namedServer, aResponse());
+        WireMockServer server = serving(namedServer, aResponse());
         trust("TLS", named);
 
         assertThat(dial(server.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
@@ -150,7 +148,7 @@ class TlsDialTest {
 
     @Test
     void a_connection_that_breaks_after_the_handshake_is_unhealthy() throws Exception {
-        serving(namedServer, aResponse().withFault(Fault.EMPTY_RESPONSE));
+        WireMockServer server = serving(namedServer, aResponse().withFault(Fault.EMPTY_RESPONSE));
         trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "the connection broke");
@@ -158,7 +156,7 @@ class TlsDialTest {
 
     @Test
     void a_long_body_is_not_read() throws Exception {
-        serving(namedServer, aResponse().withBody(new byte[4 << 20]));
+        WireMockServer server = serving(namedServer, aResponse().withBody(new byte[4 << 20]));
         trust("TLS", named);
 
         assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 200"));
