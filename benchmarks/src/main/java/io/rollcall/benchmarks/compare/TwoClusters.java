@@ -24,6 +24,8 @@ final class TwoClusters implements AutoCloseable {
     /** Long enough for the resolution of CPU time, which is 10 ms. */
     private static final Duration REST_WINDOW = Duration.ofSeconds(5);
 
+    private static final int RESTING_MILLIS_A_SECOND = 400;
+
     private static final Duration SLICE = Duration.ofMillis(500);
     /** Longer than a Eureka node delays replication to fill a batch. */
     private static final Duration SETTLING = Duration.ofMillis(1_500);
@@ -51,6 +53,7 @@ final class TwoClusters implements AutoCloseable {
             cluster.c().awaitShown(FLEET.size());
         }
         warmUp();
+        awaitRest();
         visible();
         watched();
         renewals();
@@ -75,6 +78,16 @@ final class TwoClusters implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** On slow CPUs, the six JVMs go on compiling and replicating for minutes, which would delay both sides. */
+    private void awaitRest() throws IOException {
+        double used;
+        do {
+            renewIfDue();
+            used = atRest(clusters.rollcall()) + atRest(clusters.spring());
+            System.err.println("waiting for the clusters to rest; they use " + Math.round(used) + " ms of CPU time a second");
+        } while (used > RESTING_MILLIS_A_SECOND);
     }
 
     private void renewIfDue() throws IOException {
