@@ -85,8 +85,8 @@
     <nullaway.version>0.12.10</nullaway.version>
     <palantir.version>2.74.0</palantir.version>
 
-    <!-- Tests end too soon to gain from the optimizing compiler. -->
-    <test.jvm.flags>-Xmx1g -Xmn128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Djava.awt.headless=true</test.jvm.flags>
+    <!-- Tests end too soon to gain from the optimizing compiler. The last three flags keep JDK 25 from warning of Netty. -->
+    <test.jvm.flags>-Xmx1g -Xmn128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Djava.awt.headless=true -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <test.forks>2</test.forks>
     <!-- The first level of tests. The profile `system` selects the second. -->
     <excludedGroups>system</excludedGroups>

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -19,6 +20,11 @@ import org.junit.jupiter.api.Test;
 
 /** Rules for the client alone. The server's tests check dependencies, clocks and threads for all modules. */
 class ArchitectureTest {
+    static {
+        // The rules need only the names of the libraries' classes, and reading these takes most of the time.
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    }
+
     private static final JavaClasses MODULE = new ClassFileImporter()
             .withImportOption(location -> !location.contains("test-classes"))
             .importPackages("io.rollcall.client");

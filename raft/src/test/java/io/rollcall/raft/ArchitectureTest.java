@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
@@ -18,6 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that only the packages that need the engine use it, and that the types for the server do not show it. */
 class ArchitectureTest {
+    static {
+        // The rules need only the names of the libraries' classes, and reading these takes most of the time.
+        ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    }
+
     private static final String ENGINE = "org.apache.ratis.";
 
     private static final Pattern BEHIND_THE_FACADE =

@@ -86,7 +86,8 @@ final class TwoClusters implements AutoCloseable {
         do {
             renewIfDue();
             used = atRest(clusters.rollcall()) + atRest(clusters.spring());
-            System.err.println("waiting for the clusters to rest; they use " + Math.round(used) + " ms of CPU time a second");
+            System.err.println(
+                    "waiting for the clusters to rest; they use " + Math.round(used) + " ms of CPU time a second");
         } while (used > RESTING_MILLIS_A_SECOND);
     }
 

@@ -75,7 +75,7 @@ class SlowClientsTest {
         return BadRequest.post("application/json").header("Content-Length", Integer.toString(length));
     }
 
-    /** Sends renewals, reads and registrations on one connection . */
+    /** Sends renewals, reads and registrations on one connection. */
     private void quickRequests(int count) throws IOException {
         byte[] registration = RawRequest.json("POST", "/eureka/apps/QUICK", InstanceBody.up("QUICK", "quick"))
                 .bytes();
@@ -133,8 +133,10 @@ class SlowClientsTest {
             HttpConnection connection = open(0);
             connection.trySending(head);
             connection.trySending(RawRequest.utf8(begun));
+        }
 
-            assertThat(connection.read().status()).as(begun).isEqualTo(408);
+        for (HttpConnection connection : slow) {
+            connection.read().expect(408);
         }
     }
 
@@ -164,7 +166,10 @@ class SlowClientsTest {
             }
             connection.read().expect(200);
         }
-        Eventually.pass(BODY_TIME.plusSeconds(1));
+        // The node closes a head that began later, so the time limit of the slow heads has passed too.
+        HttpConnection later = open(0);
+        later.send("GET /");
+        assertThat(later.rest()).isEmpty();
 
         connection.ask(RawRequest.of("GET", BadRequest.KEPT).bytes()).expect(200);
     }

@@ -10,15 +10,18 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sends the same requests to two nodes in the same state, one with and one without the fast lane. All answers must be
- * equal byte by byte. A test class lists {@code plainRequests}, which the fast lane answers, and {@code otherRequests}.
+ * equal byte by byte. A test class lists {@code plainRequests}, which the fast lane answers.
  */
 @Timeout(60)
 abstract class FastPathContract {
@@ -47,6 +50,12 @@ abstract class FastPathContract {
 
     /** Returns how many requests of the tested route the fast lane of a node has answered. */
     abstract long fastAnswers(LocalNode node);
+
+    /** Returns requests that the fast lane must leave to the resource. */
+    abstract List<String> otherRequests();
+
+    /** Gives both nodes the instances that the requests refer to, also if an earlier request has changed them. */
+    abstract void fill() throws IOException;
 
     /** Returns a request without a body. */
     static String request(String method, String target, String... headers) {
@@ -104,10 +113,13 @@ abstract class FastPathContract {
         assertThat(bothWays(1, 1, request)).containsPattern("\\A" + plainAnswer);
     }
 
-    @ParameterizedTest
-    @MethodSource("otherRequests")
-    void other_requests_are_answered_by_the_resource(String request) throws IOException {
-        assertThat(bothWays(0, 1, request)).startsWith("HTTP/1.");
+    /** These hundreds of requests share one pair of nodes, whose start takes longer than a request. */
+    @TestFactory
+    Stream<DynamicTest> other_requests_are_answered_by_the_resource() {
+        return DynamicTest.stream(otherRequests().stream(), String::strip, request -> {
+            fill();
+            assertThat(bothWays(0, 1, request)).startsWith("HTTP/1.");
+        });
     }
 
     @Test

@@ -28,6 +28,7 @@ class KeptAnswersTest extends FastPathContract {
     }
 
     @BeforeEach
+    @Override
     void fill() throws IOException {
         for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
@@ -59,7 +60,8 @@ class KeptAnswersTest extends FastPathContract {
                 request("GET", LIST, JSON, "Connection: keep-alive").replace("HTTP/1.1", "HTTP/1.0"));
     }
 
-    static List<String> otherRequests() {
+    @Override
+    List<String> otherRequests() {
         List<String> requests = new ArrayList<>();
         for (String method : List.of("HEAD", "OPTIONS", "POST", "get", "GETS", "TRACE", "DELETE")) {
             requests.add(request(method, LIST, JSON));

@@ -34,6 +34,7 @@ class PlainCancelsTest extends FastPathContract {
     }
 
     @BeforeEach
+    @Override
     void fill() {
         for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
@@ -63,7 +64,8 @@ class PlainCancelsTest extends FastPathContract {
                 head("DELETE " + ENTRY + " HTTP/1.0"));
     }
 
-    static List<String> otherRequests() {
+    @Override
+    List<String> otherRequests() {
         List<String> requests = new ArrayList<>();
         for (String target : List.of(
                 "/eureka/apps/ORDERS/unknown",

@@ -47,8 +47,10 @@ class PlainRegistrationsTest extends FastPathContract {
     }
 
     @BeforeEach
+    @Override
     void fill() {
         for (LocalNode node : nodes) {
+            node.cancel(new InstanceKey("ORDERS", "o-new"));
             node.register("ORDERS", "o-1");
             node.cancel(node.register("ORDERS", "cancelled"));
             node.override(node.register("ORDERS", "out"), InstanceStatus.OUT_OF_SERVICE);
@@ -146,7 +148,8 @@ class PlainRegistrationsTest extends FastPathContract {
                 sized("POST " + ALL + " HTTP/1.0", NEW, JSON, "Connection: keep-alive") + NEW);
     }
 
-    static List<String> otherRequests() {
+    @Override
+    List<String> otherRequests() {
         List<String> requests = new ArrayList<>();
         for (String method : List.of("GET", "PUT", "DELETE", "PATCH", "post", "POSTS")) {
             requests.add(sized(method + " " + ALL + " HTTP/1.1", NEW, JSON) + NEW);

@@ -43,6 +43,7 @@ class PlainRenewalsTest extends FastPathContract {
     }
 
     @BeforeEach
+    @Override
     void fill() {
         for (LocalNode node : nodes) {
             node.register("ORDERS", "o-1");
@@ -129,7 +130,8 @@ class PlainRenewalsTest extends FastPathContract {
                 head("PUT " + ONE + " HTTP/1.0", "Connection: keep-alive"));
     }
 
-    static List<String> otherRequests() {
+    @Override
+    List<String> otherRequests() {
         List<String> requests = new ArrayList<>();
         for (String method : List.of("GET", "HEAD", "POST", "OPTIONS", "PATCH", "DELETE", "put", "PUTS", "TRACE")) {
             requests.add(request(method, ONE));

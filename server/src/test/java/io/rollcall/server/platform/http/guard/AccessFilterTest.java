@@ -132,8 +132,8 @@ class AccessFilterTest {
 
             list.remove("orders");
             list.remove("page");
-            Eventually.until(() -> send(node, "PUT", RENEWAL, "orders").status() == 401);
-            Eventually.until(removed::hasEnded);
+            node.time.passUntil(() -> send(node, "PUT", RENEWAL, "orders").status() == 401);
+            node.time.passUntil(removed::hasEnded);
             assertThat(kept.hasEnded()).isFalse();
         }
     }
@@ -376,7 +376,7 @@ class AccessFilterTest {
 
             Files.writeString(list.path(), "\nops my-password sha256:" + "a".repeat(64));
 
-            Eventually.asserted(() -> assertThat(
+            node.time.passUntilAsserted(() -> assertThat(
                             send(node, "GET", "/api/v1/cluster", "page").json().path("warnings"))
                     .singleElement()
                     .asString()
@@ -386,7 +386,7 @@ class AccessFilterTest {
 
             list.add("ops", "admin");
 
-            Eventually.asserted(() -> assertThat(
+            node.time.passUntilAsserted(() -> assertThat(
                             send(node, "GET", "/api/v1/cluster", "page").json().path("warnings"))
                     .isEmpty());
             assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 0");
