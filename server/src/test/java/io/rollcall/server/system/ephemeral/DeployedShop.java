@@ -5,7 +5,6 @@ import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
@@ -44,8 +43,7 @@ final class DeployedShop implements AutoCloseable {
                         id,
                         "localhost",
                         "127.0.0.1",
-                        new Port(http.getAddress().getPort(), true))
-                .withLease(new LeaseTerms(5, 20));
+                        new Port(http.getAddress().getPort(), true));
         key = instance.key();
         ClientSettings.Builder settings =
                 ClientSettings.builder().instance(instance).withoutLookUp();

@@ -1,5 +1,7 @@
 package io.rollcall.server.system.ephemeral;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
@@ -91,10 +93,11 @@ final class ShopCallers implements AutoCloseable {
         return failures;
     }
 
-    /** Waits until each caller knows exactly this number of instances. */
-    void awaitKnown(int instances) {
-        Eventually.until("all callers know " + instances, () -> callers.stream()
-                .allMatch(caller -> caller.client.application(app).size() == instances));
+    /** Waits until the callers, in the order of their servers, know these numbers of instances. */
+    void awaitKnown(Integer... instances) {
+        Eventually.asserted(() -> assertThat(callers)
+                .extracting(caller -> caller.client.application(app).size())
+                .containsExactly(instances));
     }
 
     @Override
