@@ -63,6 +63,8 @@ public final class ProcessCluster implements AutoCloseable {
     private RollcallProcess add(String name, String host, int port) {
         RollcallProcess node = new RollcallProcess(name, host, port)
                 .with("name=" + name, "data-dir=" + folder.resolve("data"))
+                // On a busy machine, the default lets a node start without the instances of its peers.
+                .with("sync.timeout=1m")
                 .with(shared.toArray(String[]::new));
         nodes.add(node);
         return node;

@@ -45,7 +45,8 @@ public final class Traffic implements AutoCloseable {
         private List<? extends ShowsInstances> servers;
         private int at;
         private volatile boolean isRegistered;
-        private final AtomicInteger rounds = new AtomicInteger();
+        /** By {@link System#nanoTime}. */
+        private volatile long renewedAt;
 
         Client(FleetInstance instance, List<? extends ShowsInstances> servers, int at) {
             this.id = instance.id();
@@ -58,7 +59,7 @@ public final class Traffic implements AutoCloseable {
         synchronized boolean act() {
             for (int tries = 0; tries < servers.size(); tries++) {
                 if (isRegistered ? renew() : register()) {
-                    rounds.incrementAndGet();
+                    renewedAt = System.nanoTime();
                     return true;
                 }
                 moves.incrementAndGet();
@@ -105,9 +106,9 @@ public final class Traffic implements AutoCloseable {
         return turn != 0 && turn == server.turn();
     }
 
-    /** Registers clients that are spread over the servers. Each renews three times in a lease. */
+    /** Registers clients that are spread over the servers. Each renews every second. */
     public static Traffic of(int count, Duration lease, List<? extends ShowsInstances> servers) {
-        return new Traffic().add(count, unique(lease), lease.dividedBy(3), servers, servers.size());
+        return new Traffic().add(count, unique(lease), Duration.ofSeconds(1), servers, servers.size());
     }
 
     /**
@@ -116,7 +117,7 @@ public final class Traffic implements AutoCloseable {
      */
     public static Traffic steady(int count, List<? extends ShowsInstances> servers) {
         Traffic traffic =
-                new Traffic().add(count, unique(STEADY_LEASE), Duration.ofSeconds(1), servers, servers.size());
+                of(count, STEADY_LEASE, servers);
         for (ShowsInstances server : servers) {
             Eventually.until(
                     server + " lists all clients",
@@ -234,15 +235,20 @@ public final class Traffic implements AutoCloseable {
         return renewals.stream().limit(count).sorted().toList();
     }
 
+    /** Lets the clients renew for this time, and waits until each has renewed after it. */
+    public void renewFor(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        Eventually.until("renewals of all clients", () -> allRenewedAfter(end));
+    }
+
+    private boolean allRenewedAfter(long nanos) {
+        return clients.stream().allMatch(client -> client.renewedAt - nanos > 0);
+    }
+
     /** Waits until each client has renewed again, and fails with the output of the servers if there was an error. */
     public void assertNoErrors(Supplier<String> output) {
-        List<Integer> before =
-                clients.stream().map(client -> client.rounds.get()).toList();
-        for (int i = 0; i < before.size(); i++) {
-            Client client = clients.get(i);
-            int rounds = before.get(i);
-            Eventually.until(client.id + " renews", () -> client.rounds.get() > rounds || !errors.isEmpty());
-        }
+        long now = System.nanoTime();
+        Eventually.until("renewals of all clients", () -> allRenewedAfter(now) || !errors.isEmpty());
         assertThat(errors)
                 .withFailMessage(() -> String.join("\n", errors) + "\n" + output.get())
                 .isEmpty();

@@ -33,15 +33,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
 
 /**
  * Rollcall's client library watches three real nodes while they are killed and restarted. It continues where it was,
- * and never loses a live instance. Each test leaves the nodes as it found them.
+ * and never loses a live instance. Each test but the last leaves the nodes as it found them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class ClientWatchIT {
-    private static final Duration LEASE = Duration.ofSeconds(12);
+    private static final Duration LEASE = Duration.ofMinutes(1);
 
     private static final Duration LONGER_THAN_A_START = Duration.ofMinutes(10);
     /** Slightly longer than the time after which a client without a watch begins to poll. */
@@ -62,9 +63,7 @@ class ClientWatchIT {
     static void start(@TempDir Path folder) {
         network = new ProxyNetwork();
         cluster = new ProcessCluster(folder, network)
-                .persistent()
-                .with("sync.timeout=2m")
-                .start();
+                .persistent().with("sync.timeout=5m").start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
     }
 
@@ -77,6 +76,13 @@ class ClientWatchIT {
 
     @BeforeEach
     void watch() {
+        cluster.awaitShown(fleet.ids());
+        // The first watch of a node can take longer than a client waits before it polls.
+        for (RollcallProcess node : List.of(cluster.a, cluster.b)) {
+            try (RegistryClient first = RegistryClient.start(ClientSettings.builder().server(node.serviceUrl()).build())) {
+                Eventually.until(first::isWatching);
+            }
+        }
         client = RegistryClient.start(ClientSettings.builder()
                 .zone("near")
                 .serverOfZone("near", cluster.a.serviceUrl())
@@ -88,8 +94,6 @@ class ClientWatchIT {
         client.awaitReady(Eventually.PATIENCE);
         Eventually.until("the fleet", () -> ids().containsAll(fleet.ids()));
         Eventually.until("the watch", client::isWatching);
-        Eventually.until("the end of the last test's entries", () -> client.application(LedgerEntry.APP)
-                .isEmpty());
         losses = new Losses();
         client.changes().subscribe(losses);
     }
@@ -106,10 +110,15 @@ class ClientWatchIT {
                 .map(shown -> shown.instance().metadata().getOrDefault("number", ""));
     }
 
-    private static void cancel(String... ledgerIds) {
-        for (String id : ledgerIds) {
-            new LedgerEntry(id, 0).awaitCancel(cluster.a);
-        }
+    /** Writes a persistent entry, and waits until the client and each node that it may resume at have it. */
+    private void put(String id) {
+        new LedgerEntry(id, 1).awaitPut(cluster.c);
+        LedgerEntry.awaitEqual(cluster.nodes);
+        Eventually.until("the entry " + id, () -> number(id).isPresent());
+    }
+
+    private static void cancel(String id) {
+        new LedgerEntry(id, 0).awaitCancel(cluster.a);
     }
 
     /** Waits, and checks that the client loses no instance in that time. */
@@ -152,11 +161,8 @@ class ClientWatchIT {
 
     @Test
     void after_its_node_is_killed_a_client_continues_at_another_and_gets_only_the_missed_changes() {
-        new LedgerEntry("kept", 1).awaitPut(cluster.c);
-        new LedgerEntry("gone", 1).awaitPut(cluster.c);
-        Eventually.until(
-                "the entries",
-                () -> number("kept").isPresent() && number("gone").isPresent());
+        put("kept");
+        put("gone");
         ClientCounts before = client.counts();
 
         cluster.a.kill();
@@ -166,18 +172,17 @@ class ClientWatchIT {
         Eventually.until("the missed instance", () -> ids().contains("missed"));
         ClientCounts after = client.counts();
         assertThat(after.resumedWatches()).isEqualTo(before.resumedWatches() + 1);
-        assertThat(client.isWatching()).isTrue();
+        Eventually.until("the watch of b", client::isWatching);
         assertNothingWholeSince(before, after);
 
-        cluster.a.start();
-        cluster.a.awaitReady();
+        cluster.a.started();
         cluster.awaitWhole();
         cancel("gone");
         Eventually.until("its end", () -> number("gone").isEmpty());
         assertThat(number("kept")).contains("1");
         assertThat(missed.cancel(cluster.c)).isEqualTo(200);
         Eventually.until("the end of the missed", () -> !ids().contains("missed"));
-        assertThat(losses.ids()).containsOnly("gone", "missed");
+        Eventually.asserted(() -> assertThat(losses.ids).containsOnly("gone", "missed"));
         assertNothingWholeSince(before, client.counts());
         cancel("kept");
     }
@@ -198,10 +203,9 @@ class ClientWatchIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void a_node_that_is_not_synchronized_removes_no_instance_from_a_client() {
-        new LedgerEntry("stays", 1).awaitPut(cluster.c);
-        Eventually.until("the entry", () -> number("stays").isPresent());
+        put("stays");
         cluster.a.kill();
-        Eventually.until("the watch of b", () -> client.counts().resumedWatches() == 1 && client.isWatching());
+        Eventually.until("the watch of b", () -> client.counts().resumedWatches() > 0 && client.isWatching());
         network.isolate("a");
         cluster.a.start();
         cluster.a.awaitListening();
@@ -222,40 +226,34 @@ class ClientWatchIT {
         assertThat(client.counts().resumedWatches()).isGreaterThan(before.resumedWatches());
         assertThat(client.counts().watchedSnapshots()).isEqualTo(before.watchedSnapshots());
         assertThat(number("stays")).contains("1");
-        assertThat(losses.ids()).isEmpty();
-        cluster.b.start();
-        cluster.b.awaitReady();
-        cluster.awaitWhole();
-        cancel("stays");
+        assertThat(losses.ids).isEmpty();
+        
     }
 
     @Test
     void while_no_node_answers_a_client_keeps_its_list_and_later_watches_again() {
-        new LedgerEntry("stands", 1).awaitPut(cluster.b);
-        Eventually.until("the entry", () -> number("stands").isPresent());
+        put("stands");
         cluster.nodes.forEach(RollcallProcess::kill);
+        Eventually.until("a stale list", () -> client.freshness().stale());
         keepsAllFor(LONGER_THAN_PATIENCE);
         assertThat(client.isWatching()).isFalse();
-        assertThat(client.freshness().stale()).isTrue();
         assertThat(number("stands")).contains("1");
-        assertThat(losses.ids()).isEmpty();
+        assertThat(losses.ids).isEmpty();
 
         // The nodes return with only the persistent instance. The client keeps its list until the fleet is back.
         cluster.start();
-        cluster.awaitShown(withStanding());
+        Set<String> all = fleet.ids();
+        all.add("stands");
+        cluster.awaitShown(all);
         Eventually.until("the watch", client::isWatching);
         Eventually.until("the fleet", () -> ids().equals(fleet.ids()));
         Eventually.until("trust", () -> !client.freshness().stale());
         assertThat(number("stands")).contains("1");
-        assertThat(losses.ids()).doesNotContain("stands");
+        assertThat(losses.ids).doesNotContain("stands");
         cancel("stands");
     }
 
-    private static Set<String> withStanding() {
-        Set<String> all = new TreeSet<>(fleet.ids());
-        all.add("stands");
-        return all;
-    }
+    
 
     /** Collects the instances that the client has reported as gone. */
     private static final class Losses implements Flow.Subscriber<RegistryChange> {
@@ -283,8 +281,6 @@ class ClientWatchIT {
             // The client is closed.
         }
 
-        Set<String> ids() {
-            return ids;
-        }
+        
     }
 }

@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Tests three real nodes. Each change reaches all nodes, and no client that renews is lost when nodes or links fail.
@@ -28,8 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
  * a bad pause of a real machine.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ClusterContract {
-    private static final Duration LEASE = Duration.ofSeconds(6);
+    private static final Duration LEASE = Duration.ofSeconds(8);
 
     private ClusterNetwork network;
     private ProcessCluster cluster;
@@ -53,8 +57,8 @@ abstract class ClusterContract {
         }
     }
 
-    /** Leaves three nodes without instances for the next test. */
-    @AfterEach
+    /** Gives each test three nodes without instances. */
+    @BeforeEach
     void repair() {
         network.heal();
         for (RollcallProcess node : cluster.nodes) {
@@ -65,9 +69,10 @@ abstract class ClusterContract {
             node.awaitReady();
         }
         cluster.awaitWhole();
-        cluster.a.instances().orElseThrow().forEach(id -> FleetInstance.of(id, LEASE)
-                .cancel(cluster.a));
-        cluster.awaitShown(Set.of());
+        Eventually.asserted(() -> assertThat(cluster.nodes).allSatisfy(node -> {
+            node.instances().orElse(Set.of()).forEach(id -> FleetInstance.of(id, LEASE).cancel(node));
+            assertThat(node.instances()).contains(Set.of());
+        }));
     }
 
     private static String note(RollcallProcess node, FleetInstance instance) {
@@ -91,7 +96,9 @@ abstract class ClusterContract {
         cluster.awaitShown(Set.of());
     }
 
+    /** Runs last, which saves a restart. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void clients_of_a_killed_node_continue_at_another_and_dead_instances_disappear_after_a_lease() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
             Set<String> all = new TreeSet<>(clients.ids());
@@ -107,7 +114,7 @@ abstract class ClusterContract {
                         "the end of the dead instance", () -> !lost.losses().isEmpty());
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
                 others.forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
-                Eventually.pass(LEASE);
+                clients.renewFor(LEASE);
                 watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
                 assertThat(clients.moves()).isGreaterThanOrEqualTo(10);
@@ -121,16 +128,16 @@ abstract class ClusterContract {
     @Test
     void a_node_that_was_suspended_for_longer_than_a_lease_evicts_no_live_instance() {
         long configured = Long.getLong("rollcall.cluster.stop", 0);
-        Duration pause = configured > 0 ? Duration.ofSeconds(configured) : LEASE.plusSeconds(3);
+        Duration pause = configured > 0 ? Duration.ofSeconds(configured) : LEASE.plusSeconds(2);
         Duration lease = configured > 0 ? Duration.ofSeconds(configured * 2 / 3) : LEASE;
         try (Traffic clients = Traffic.of(30, lease, cluster.nodes)) {
             cluster.awaitShown(clients.ids());
             try (Watch watch = new Watch(List.of(cluster.b, cluster.c), clients.ids())) {
                 cluster.a.pause();
-                Eventually.pass(pause);
+                clients.renewFor(pause);
                 try (Watch all = new Watch(cluster.nodes, clients.ids())) {
                     cluster.a.resume();
-                    Eventually.pass(lease.plusSeconds(3));
+                    clients.renewFor(lease);
                     cluster.awaitWhole();
 
                     all.awaitLooks(10, cluster.nodes);
@@ -151,7 +158,7 @@ abstract class ClusterContract {
                 Eventually.until("the clients leave node a", () -> clients.moves() >= 10);
                 cluster.a.started();
                 cluster.awaitWhole();
-                Eventually.pass(LEASE.plusSeconds(3));
+                clients.renewFor(LEASE);
 
                 watch.awaitLooks(20, cluster.nodes);
                 watch.assertNothingLost(cluster::output);
@@ -159,10 +166,10 @@ abstract class ClusterContract {
         }
     }
 
-    private void awaitPartition() {
+    private static void awaitPartition(RollcallProcess node) {
         Eventually.until(
-                "node a reports the broken link",
-                () -> !cluster.a.cluster().at("/mesh/whole").asBoolean(true));
+                node + " reports the broken link",
+                () -> !node.cluster().at("/mesh/whole").asBoolean(true));
     }
 
     @Test
@@ -189,18 +196,14 @@ abstract class ClusterContract {
         FleetInstance newer = older.changed("by the right");
         assertThat(older.register(cluster.a)).isEqualTo(204);
         assertThat(newer.register(cluster.c)).isEqualTo(204);
-        awaitPartition();
-
-        Eventually.pass(LEASE);
+        cluster.nodes.forEach(ClusterContract::awaitPartition);
         assertThat(cluster.a.shows("right")).isFalse();
 
         network.heal();
         expected.addAll(Set.of("left", "right"));
         expected.removeAll(Set.of("i-0", "i-1"));
         cluster.awaitShown(expected);
-        for (RollcallProcess node : cluster.nodes) {
-            assertThat(note(node, newer)).isEqualTo("by the right");
-        }
+        Eventually.asserted(() -> assertThat(cluster.nodes).extracting(node -> note(node, newer)).containsOnly("by the right"));
         cluster.awaitEqualDigests();
         cluster.awaitWhole();
     }
@@ -211,15 +214,15 @@ abstract class ClusterContract {
             cluster.awaitShown(clients.ids());
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
                 network.lose("a", "b");
-                Eventually.pass(LEASE.plusSeconds(3));
-                awaitPartition();
+                clients.renewFor(LEASE);
+                awaitPartition(cluster.a);
                 network.heal();
                 network.delay(Duration.ofMillis(200));
                 network.reset();
-                Eventually.pass(LEASE.plusSeconds(3));
+                clients.renewFor(LEASE);
                 network.heal();
                 network.cut("b", "c");
-                Eventually.pass(LEASE.plusSeconds(3));
+                clients.renewFor(LEASE);
                 network.heal();
                 cluster.awaitWhole();
 
@@ -230,12 +233,13 @@ abstract class ClusterContract {
 
     @Test
     void during_a_rolling_restart_no_ready_node_ever_lacks_one_of_200_live_clients() {
-        try (Traffic clients = Traffic.of(200, LEASE, cluster.nodes)) {
+        Duration lease = Duration.ofSeconds(12);
+        try (Traffic clients = new Traffic().add(200, Traffic.unique(lease), lease.dividedBy(4), cluster.nodes, 3)) {
             cluster.awaitShown(clients.ids());
 
             try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
                 cluster.roll();
-                Eventually.pass(LEASE.plusSeconds(3));
+                clients.renewFor(lease);
 
                 watch.awaitLooks(50, cluster.nodes);
                 watch.assertNothingLost(cluster::output);

@@ -14,11 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.function.Consumer;
 
 /** Tests a suspended node and a killed one, with clients that have a long time-out. */
 @Tag("system")
 class SilentNodeIT {
-    private static final Duration LEASE = Duration.ofSeconds(6);
+    private static final Duration LEASE = Duration.ofSeconds(7);
     private static final Duration PATIENCE = Duration.ofSeconds(16);
     private static final Duration SILENT_HOME = Duration.ofSeconds(35);
 
@@ -31,6 +32,17 @@ class SilentNodeIT {
                 .start();
     }
 
+    /** Ends node a and the client of the instance "dead", which renews there until then. */
+    private static void endWithClient(ProcessCluster cluster, Consumer<RollcallProcess> end) {
+        try (Traffic client = new Traffic()) {
+            client.add(1, i -> FleetInstance.of("dead", LEASE), Duration.ofSeconds(1), List.of(cluster.a), 1);
+            Eventually.until(() -> cluster.b.shows("dead") && cluster.c.shows("dead"));
+            // A request that has just timed out would make the node count as silent.
+            cluster.awaitWhole();
+            end.accept(cluster.a);
+        }
+    }
+
     private static void awaitGone(String id, List<RollcallProcess> nodes) {
         nodes.forEach(node -> Eventually.until(id + " is gone from " + node, () -> !node.shows(id)));
     }
@@ -41,18 +53,18 @@ class SilentNodeIT {
         try (ProcessCluster cluster = cluster(SILENT_HOME);
                 Traffic clients = Traffic.of(9, LEASE, cluster.nodes).patient(PATIENCE)) {
             cluster.awaitShown(clients.ids());
-            assertThat(FleetInstance.of("dead", LEASE).register(cluster.a)).isEqualTo(204);
-            Eventually.until(() -> cluster.b.shows("dead") && cluster.c.shows("dead"));
             List<RollcallProcess> others = List.of(cluster.b, cluster.c);
             try (Watch watch = new Watch(others, clients.ids())) {
-                cluster.a.pause();
+                endWithClient(cluster, RollcallProcess::pause);
 
                 Eventually.until("the clients of node a renew at other nodes", () -> clients.moves() >= 3);
                 assertThat(cluster.c.shows("dead")).isTrue();
-                assertThat(cluster.b.get("/api/v1/protection").text())
+                Eventually.asserted(() -> {
+                    assertThat(cluster.b.get("/api/v1/protection").text())
                         .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
-                assertThat(cluster.b.output())
+                    assertThat(cluster.b.output())
                         .contains("a has not answered since", "stay listed until", "DELETE /api/v1/protection");
+                });
 
                 awaitGone("dead", others);
                 watch.awaitLooks(50, others);
@@ -64,10 +76,8 @@ class SilentNodeIT {
     @Test
     void instances_that_died_with_a_killed_node_disappear_after_their_lease() {
         try (ProcessCluster cluster = cluster(Duration.ofHours(1))) {
-            assertThat(FleetInstance.of("dead", LEASE).register(cluster.a)).isEqualTo(204);
-            Eventually.until(() -> cluster.b.shows("dead") && cluster.c.shows("dead"));
 
-            cluster.a.kill();
+            endWithClient(cluster, RollcallProcess::kill);
 
             // Long before the hour for which the instances of a silent node stay.
             awaitGone("dead", cluster.without(cluster.a));

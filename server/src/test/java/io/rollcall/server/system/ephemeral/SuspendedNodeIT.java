@@ -75,6 +75,7 @@ class SuspendedNodeIT {
 
             try (Watch watch = new Watch(others, all)) {
                 busiest.pause();
+                // The length of the pause is what this test is about.
                 Eventually.pass(Duration.ofSeconds(SUSPENDED_SECONDS));
                 watch.awaitLooks(SUSPENDED_SECONDS, others);
                 watch.assertNothingLost(cluster::output);
