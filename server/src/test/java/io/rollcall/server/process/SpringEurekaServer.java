@@ -26,6 +26,9 @@ public final class SpringEurekaServer extends ServerProcess {
     private final List<String> properties = new ArrayList<>(List.of(
             "eureka.client.register-with-eureka=false",
             "eureka.client.fetch-registry=false",
+            // After the default of 200 ms, a server repeats a batch that has arrived, which can undo a later cancel.
+            "eureka.server.peer-node-read-timeout-ms=30000",
+            "eureka.server.peer-node-connect-timeout-ms=30000",
             "eureka.server.use-read-only-response-cache=false",
             // A change during a read does not reach this cache, which then shows the old state until it expires.
             "eureka.server.response-cache-auto-expiration-in-seconds=1"));

@@ -60,7 +60,7 @@ final class MixedCluster implements AutoCloseable {
                                 + places.get(3).getAuthority(),
                         "cluster-secret-file=" + RollcallProcess.secretFile(folder),
                         "eureka-peers=" + places.get(0) + "," + places.get(1),
-                        "sync.timeout=2s",
+                        "sync.timeout=30s",
                         "self-preservation.enabled=false");
     }
 

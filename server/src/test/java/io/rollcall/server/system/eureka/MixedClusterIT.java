@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("system")
 class MixedClusterIT {
     private static final Duration LONG_LEASE = Duration.ofSeconds(90);
-    private static final Duration LEASE = Duration.ofSeconds(6);
+    private static final Duration LEASE = Duration.ofSeconds(8);
+    /** A Spring server doubles leases, and evicts once a second. */
+    private static final Duration UNTIL_EVICTION = LEASE.multipliedBy(2).plusSeconds(1);
 
     @AutoClose
     private static MixedCluster cluster;
@@ -150,7 +152,7 @@ class MixedClusterIT {
                     member -> clients.add(5, Traffic.unique(LEASE), Duration.ofSeconds(1), List.of(member), 1));
             cluster.all.forEach(member -> MixedCluster.awaitComplete(member, clients.ids()));
             try (Watch watch = new Watch(cluster.all, clients.ids())) {
-                Eventually.pass(LEASE.multipliedBy(3));
+                clients.renewFor(UNTIL_EVICTION);
 
                 watch.awaitLooks(20, cluster.all);
                 watch.assertNothingLost(cluster::output);
@@ -167,11 +169,10 @@ class MixedClusterIT {
                     Boolean.getBoolean("long") ? cluster.all : List.of(cluster.spring1, cluster.ours3)) {
                 try (Watch watch = new Watch(cluster.all, crowd.ids())) {
                     member.kill();
-                    // Longer than any lease; a Spring server doubles them.
-                    Eventually.pass(LEASE.multipliedBy(2).plusSeconds(3));
+                    crowd.renewFor(UNTIL_EVICTION);
                     member.start();
                     MixedCluster.awaitComplete(member, crowd.ids());
-                    Eventually.pass(LEASE);
+                    crowd.renewFor(LEASE);
                     watch.assertNothingLost(cluster::output);
                 }
             }

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.Optional;
 
 /**
  * Two Spring Cloud Eureka servers and two Rollcall nodes with 33 renewals and ten changes a second. No live instance is
@@ -32,6 +33,7 @@ class MixedLoadIT {
     private static final Duration BEAT = LEASE.dividedBy(3);
     private static final int SECONDS = Integer.getInteger("mixed.seconds", 10);
 
+    private final AtomicInteger changed = new AtomicInteger();
     private final SplittableRandom random = new SplittableRandom(4);
     private final AtomicInteger unanswered = new AtomicInteger();
 
@@ -40,13 +42,17 @@ class MixedLoadIT {
         try (MixedCluster cluster = new MixedCluster(folder);
                 Traffic clients = new Traffic()) {
             cluster.start();
+            compareHeartbeats(cluster);
             Set<String> ids = clients.add(CLIENTS, MixedLoadIT::instance, BEAT, cluster.all, cluster.all.size())
                     .ids();
             cluster.all.forEach(member -> MixedCluster.awaitComplete(member, ids));
             try (Watch watch = new Watch(cluster.all, ids, Duration.ofSeconds(1))) {
                 try (BackgroundTasks changes = new BackgroundTasks(1)) {
                     changes.every(BETWEEN_CHANGES, Duration.ZERO, () -> change(cluster, clients));
-                    Eventually.pass(Duration.ofSeconds(SECONDS));
+                    for (int second = 1; second <= SECONDS; second++) {
+                        int due = 10 * second;
+                        Eventually.until(due + " changes", () -> changed.get() >= due);
+                    }
                 }
                 watch.awaitLooks(SECONDS / 10, cluster.all);
                 watch.assertNothingLost(cluster::output);
@@ -65,7 +71,6 @@ class MixedLoadIT {
                         "--timeout",
                         "90s");
             }
-            compareHeartbeats(cluster);
         }
     }
 
@@ -85,41 +90,46 @@ class MixedLoadIT {
         if (!isAccepted) {
             unanswered.incrementAndGet();
         }
+        changed.incrementAndGet();
     }
 
-    /**
-     * Compares the cost of a replicated heartbeat sent by Rollcall with one sent by a Spring server, without other
-     * traffic.
-     */
+    /** Compares the size of a batch with one heartbeat from Rollcall with that of one from a Spring server. */
     private static void compareHeartbeats(MixedCluster cluster) {
-        Eventually.pass(Duration.ofSeconds(2));
-        Heartbeats before = Heartbeats.of(cluster.ours3);
-        Eventually.pass(BEAT);
-        Heartbeats after = Heartbeats.of(cluster.ours3);
-        double ours = (double) (after.sentBytes - before.sentBytes) / (after.sentItems - before.sentItems);
-        double theirs =
-                (double) (after.receivedBytes - before.receivedBytes) / (after.receivedItems - before.receivedItems);
-        // Both figures include the envelope of the batches, up to a fifth, and timing decides how full a batch is.
-        assertThat(ours).isLessThanOrEqualTo(theirs * 1.3);
+        FleetInstance instance = FleetInstance.of("beating", Duration.ofHours(1));
+        assertThat(instance.register(cluster.ours3)).isEqualTo(204);
+        cluster.awaitEverywhere(instance, "UP"::equals);
+        Eventually.asserted(() -> {
+            // The first renewals flush all that was on its way.
+            Batches before = renew(cluster, instance);
+            Batches after = renew(cluster, instance);
+            double ours = (double) (after.sentBytes - before.sentBytes) / (after.sent - before.sent);
+            double theirs = (double) (after.receivedBytes - before.receivedBytes) / (after.received - before.received);
+            assertThat(ours).isLessThanOrEqualTo(theirs * 1.02);
+        });
     }
 
-    private record Heartbeats(long sentItems, long sentBytes, long receivedItems, long receivedBytes) {
-        static Heartbeats of(ServerProcess node) {
+    /** Renews at a member of each kind, and waits until the node has sent two batches and received one. */
+    private static Batches renew(MixedCluster cluster, FleetInstance instance) {
+        Batches before = Batches.of(cluster.ours3);
+        assertThat(instance.renew(cluster.ours3)).isEqualTo(200);
+        assertThat(instance.renew(cluster.spring1)).isEqualTo(200);
+        return Eventually.present("the heartbeats", () -> Optional.of(Batches.of(cluster.ours3))
+                .filter(now -> now.queued == 0 && now.sent >= before.sent + 2 && now.received > before.received));
+    }
+
+    private record Batches(long queued, long sent, long sentBytes, long received, long receivedBytes) {
+        static Batches of(ServerProcess node) {
             JsonNode eureka = node.cluster().path("eureka");
-            long items = 0;
-            long bytes = 0;
-            for (JsonNode peer : eureka.path("peers")) {
-                for (JsonNode count : peer.path("sent").path("items")) {
-                    items += count.asLong();
-                }
-                bytes += peer.path("sent").path("bytesSent").asLong();
-            }
-            JsonNode received = eureka.path("received");
-            return new Heartbeats(
-                    items,
-                    bytes,
-                    received.path("items").asLong(),
-                    received.path("bytes").asLong());
+            return new Batches(
+                    sum(eureka.path("peers"), "queued"),
+                    sum(eureka.path("peers"), "batches"),
+                    sum(eureka.path("peers"), "bytesSent"),
+                    eureka.at("/received/batches").asLong(),
+                    eureka.at("/received/bytes").asLong());
+        }
+
+        private static long sum(JsonNode peers, String field) {
+            return peers.findValues(field).stream().mapToLong(JsonNode::asLong).sum();
         }
     }
 }

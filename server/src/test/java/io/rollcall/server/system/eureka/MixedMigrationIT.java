@@ -6,7 +6,6 @@ import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.server.system.clients.spring.SpringClient;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +58,7 @@ class MixedMigrationIT {
                 MixedCluster.awaitComplete(old1, ids);
                 MixedCluster.awaitComplete(old2, ids);
                 try (Watch watch = new Watch(cluster.all, ids)) {
-                    Step step = new Step(cluster, watch, ids, orders, stock);
+                    Step step = new Step(cluster, crowd, watch, ids, orders, stock);
                     step.started(new3);
                     step.started(new4);
                     step.stopped(old1);
@@ -81,7 +80,7 @@ class MixedMigrationIT {
     }
 
     /** One step of the migration, with the checks after it. */
-    private record Step(MixedCluster cluster, Watch watch, Set<String> ids, SpringClient orders, SpringClient stock) {
+    private record Step(MixedCluster cluster, Traffic crowd, Watch watch, Set<String> ids, SpringClient orders, SpringClient stock) {
         void started(ServerProcess member) {
             member.start();
             MixedCluster.awaitComplete(member, ids);
@@ -95,7 +94,7 @@ class MixedMigrationIT {
         }
 
         private void settled(String when) {
-            Eventually.pass(LONG_ENOUGH);
+            crowd.renewFor(LONG_ENOUGH);
             watch.assertNothingLost(() -> when + ":\n" + cluster.output());
             assertThat(orders.statusOf("STOCK", "stock-1")).as(when).isEqualTo("UP");
             assertThat(stock.statusOf("ORDERS", "orders-1")).as(when).isEqualTo("UP");

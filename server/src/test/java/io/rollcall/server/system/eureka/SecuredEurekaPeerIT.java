@@ -2,7 +2,6 @@ package io.rollcall.server.system.eureka;
 
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
-import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.SpringEurekaServer;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.testkit.Eventually;
@@ -26,7 +25,7 @@ class SecuredEurekaPeerIT {
         int port = Ports.freeAt("127.0.0.2");
         RollcallProcess node = setup.node().with("eureka-peers=http://127.0.0.2:" + port + "/eureka/");
         try (node;
-                ServerProcess eureka = new SpringEurekaServer(
+                SpringEurekaServer eureka = new SpringEurekaServer(
                         "eureka",
                         "127.0.0.2",
                         port,
@@ -34,8 +33,7 @@ class SecuredEurekaPeerIT {
                         "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
                         "javax.net.ssl.trustStorePassword=rollcall")) {
             node.started();
-            eureka.start();
-            eureka.awaitReady();
+            eureka.started();
 
             changesReach(eureka.eureka(), node.eureka(), "FROM-EUREKA");
             changesReach(node.eureka(), eureka.eureka(), "FROM-NODE");
