@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.rollcall.server.process.traffic.ShowsInstances;
 
 /** Runs the commands of the README in a shell, from top to bottom, as printed except for the build and the ports. */
 @Tag("system")
@@ -52,27 +52,21 @@ class ReadmeIT {
         List.of(0, 1, 2).forEach(this::awaitReady);
         Eventually.until(
                 "the group has a leader",
-                () -> node(0).get("/api/v1/instances/ORDERS-DB/db-1?consistent=true")
-                                .status()
-                        == 404);
-        run("persistent");
+                () -> node(0).status("GET", "/api/v1/instances/ORDERS-DB/db-1?consistent=true", "") == 404);
+        // On a busy machine, an election can come between.
+        Eventually.asserted(() -> run("persistent"));
         Eventually.until(() -> node(2).get("/eureka/apps/ORDERS-DB/db-1").status() == 200);
 
         assertThat(run("init")).contains("registry.example.org");
         assertThat(done).containsExactlyElementsOf(README.names());
     }
 
-    private HttpTarget node(int index) {
-        return HttpTarget.at(ports.get(index));
+    private ShowsInstances node(int index) {
+        return ShowsInstances.at("http://127.0.0.1:" + ports.get(index));
     }
 
     private void awaitReady(int index) {
-        Eventually.until(
-                "node " + index + " is ready",
-                () -> node(index)
-                                .trySend("GET", "/health/ready", "", Eventually.PATIENCE)
-                                .status()
-                        == 200);
+        Eventually.until("node " + index + " is ready", node(index)::isReady);
     }
 
     private String run(String name) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.system.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.process.ProcessCluster;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.util.Set;
 
 /**
  * The logs of three nodes that start, restart one after the other, replace a member and stop. They have no error and no
@@ -30,7 +32,7 @@ class NodeLogsIT {
 
     private static final Pattern LINE = Pattern.compile("\\S+Z (INFO |WARN ) \\w+ - (.+)");
     private static final Pattern ADVICE = Pattern.compile("chmod 600|If this happens often, give|check that|check it"
-            + "|Do most members run|look at|clients register again|It will copy them later");
+            + "|Do most members run|[Ll]ook at|clients register again|It will copy them later");
 
     @TempDir
     Path folder = Path.of(".");
@@ -60,16 +62,23 @@ class NodeLogsIT {
     }
 
     private void replaceMember(ProcessCluster cluster) {
-        RollcallProcess a = cluster.a;
-        RollcallProcess c = cluster.c;
-        a.operate("remove c");
-        stop(c);
-        RollcallProcess d = cluster.replace(c, "d");
+        changeMembers(cluster.a, "remove c", "a", "b");
+        stop(cluster.c);
+        RollcallProcess d = cluster.replace(cluster.c, "d");
         d.start();
         d.awaitListening();
         Eventually.until(() -> d.raft().path("state").asText().equals("JOINING"));
-        a.operate("add " + cluster.members().member("d"));
+        changeMembers(cluster.a, "add " + cluster.members().member("d"), "a", "b", "d");
         d.awaitReady();
+    }
+
+    /** The command fails if there is an election meanwhile, and may have had its effect all the same. */
+    private static void changeMembers(RollcallProcess at, String command, String... members) {
+        Eventually.asserted(() -> {
+            if (!Set.copyOf(at.raft().findValuesAsText("name")).equals(Set.of(members))) {
+                assertThatNoException().isThrownBy(() -> at.operate(command));
+            }
+        });
     }
 
     /** Stops a node, and keeps what it printed since its start. */

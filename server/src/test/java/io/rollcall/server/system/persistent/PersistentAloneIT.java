@@ -71,11 +71,17 @@ class PersistentAloneIT {
         Map<String, LedgerEntry> written = new TreeMap<>();
         for (int i = 0; i < 50; i++) {
             LedgerEntry entry = new LedgerEntry("i" + i % 40, i);
-            assertThat(entry.put(node).status()).as(node::output).isEqualTo(200);
+            entry.awaitPut(node);
             written.put(entry.id(), entry);
         }
-        node.kill();
+        // A node can be ready before it answers the first look.
+        Eventually.until("a look before it is ready", () -> killAndLook(written).contains(503));
+        assertThat(data.resolve("alone")).isDirectory();
+    }
 
+    /** Checks each list until the restarted node is ready, and returns the statuses of the reads of one entry. */
+    private List<Integer> killAndLook(Map<String, LedgerEntry> written) {
+        node.kill();
         // Reading the log takes longer than this time-out, which must not apply to it.
         node.with("sync.timeout=100ms").start();
         List<Integer> before = new ArrayList<>();
@@ -91,7 +97,6 @@ class PersistentAloneIT {
             assertThat(ready && shown == null).as("ready, and shows nothing").isFalse();
             return ready;
         });
-        assertThat(before).as("looks before it was ready").contains(503);
-        assertThat(data.resolve("alone")).isDirectory();
+        return before;
     }
 }

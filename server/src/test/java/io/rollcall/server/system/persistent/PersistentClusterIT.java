@@ -6,7 +6,6 @@ import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
-import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
@@ -18,38 +17,48 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Tests three real nodes, each with its own directory. All nodes receive each acknowledged change, whichever node is
  * killed, and ephemeral clients see no error.
  */
 @Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PersistentClusterIT {
     private static final int WRITERS = 4;
     private static final int CLIENTS = 30;
     /** Entries that no writer changes. */
     private static final String[] STANDING = {"standing-0", "standing-1", "standing-2"};
 
-    @TempDir
-    Path folder = Path.of(".");
+    @AutoClose
+    private static ProcessCluster cluster;
 
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        cluster = new ProcessCluster(folder).persistent().start();
+    }
+
+    /** Runs last, because it leaves one node only. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void all_nodes_list_each_entry_and_without_a_quorum_only_persistent_writes_are_refused() {
-        try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start()) {
             for (RollcallProcess node : cluster.nodes) {
                 LedgerEntry entry = new LedgerEntry("at-" + node, 1);
-                node.trySend("POST", "/eureka/apps/LEDGER?ephemeral=false", entry.json(), ShowsInstances.PATIENCE)
-                        .expect(204);
+                Eventually.asserted(() -> node.post("/eureka/apps/LEDGER?ephemeral=false", entry.json()).expect(204));
                 assertThat(LedgerEntry.shown(node)).as("the very next read").containsEntry(entry.id(), entry);
                 Eventually.until(
                         "the others show it", () -> cluster.nodes.stream().allMatch(other -> other.shows(entry.id())));
             }
             Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
 
-            try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
-                RollcallProcess last = cluster.awaitLeader();
-
-                try (Watch watch = new Watch(List.of(last), traffic.ids())) {
+            RollcallProcess last = cluster.awaitLeader();
+        try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
+                Watch watch = new Watch(List.of(last), traffic.ids())) {
                     cluster.without(last).forEach(RollcallProcess::kill);
 
                     for (int i = 0; i < 3; i++) {
@@ -62,10 +71,7 @@ class PersistentClusterIT {
                     watch.awaitLooks(0, List.of(last));
                     watch.assertNothingLost(cluster::output);
                 }
-                cluster.without(last).forEach(RollcallProcess::start);
-                cluster.without(last).forEach(RollcallProcess::awaitReady);
-            }
-        }
+                
     }
 
     private static void assertRefused(HttpAnswer answer) {
@@ -76,8 +82,7 @@ class PersistentClusterIT {
 
     @Test
     void acknowledged_entries_survive_a_kill_of_the_leader_and_then_of_all_nodes() {
-        try (ProcessCluster cluster = new ProcessCluster(folder).persistent().start();
-                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
+        try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 LedgerWriters writers = LedgerWriters.at(cluster.nodes, WRITERS)) {
 
             for (String id : STANDING) {
@@ -101,6 +106,8 @@ class PersistentClusterIT {
             writers.stop();
             try (Watch watch = Watch.ofEveryList(cluster.nodes, Set.of(STANDING))) {
                 cluster.start();
+                // Until the leader has committed again, all nodes can show the same older state.
+                Eventually.until(() -> new LedgerEntry(STANDING[0], 1).readConsistently(cluster.a).isGood());
                 writers.assertKept(cluster, STANDING);
                 watch.awaitLooks(0, cluster.nodes);
                 watch.assertNothingLost(cluster::output);

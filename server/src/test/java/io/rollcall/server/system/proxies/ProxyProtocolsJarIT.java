@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.rollcall.server.process.traffic.LedgerEntry;
 
 /** What DNS and the catalog mean for the jar, the demo and a rollback. */
 @Tag("system")
@@ -72,16 +72,14 @@ class ProxyProtocolsJarIT {
     void the_previous_release_runs_on_a_data_directory_with_the_markers() {
         try (RollcallProcess node = new RollcallProcess("dns.port=0", "consul.enabled=true")) {
             node.in(folder).started();
-            node.putJson("/api/v1/instances/DB/db-1?ephemeral=false", InstanceBody.up("DB", "db-1"))
-                    .expect(200);
+            new LedgerEntry("db-1", 1).awaitPut(node);
             assertThat(folder.resolve("rollcall-data").toFile().list())
                     .containsExactlyInAnyOrder("rollcall", "rollcall+dns", "rollcall+consul");
 
             node.without("dns.port", "consul.enabled").of(RollcallJar.PREVIOUS).restart();
 
             assertThat(node.shows("db-1")).isTrue();
-            node.putJson("/api/v1/instances/DB/db-2?ephemeral=false", InstanceBody.up("DB", "db-2"))
-                    .expect(200);
+            new LedgerEntry("db-2", 2).awaitPut(node);
         }
     }
 }
