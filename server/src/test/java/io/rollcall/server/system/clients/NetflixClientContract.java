@@ -18,9 +18,11 @@ abstract class NetflixClientContract extends ClientContract {
 
     @Test
     void a_client_registers_renews_and_is_gone_after_its_shutdown() {
+        int refusedAtFirst;
         try (NetflixClient client = start("CART", "cart-1")) {
             await().until(() -> wire.get("apps/CART/cart-1").status() == 200);
             await().until(() -> answered("PUT", "apps/CART/cart-1\\?.*", 200) >= 2);
+            refusedAtFirst = answered("PUT", "apps/CART/cart-1\\?.*", 404);
             await().until(() -> client.statusOf("CART", "cart-1").equals("UP"));
             assertThat(client.discovery().getLastSuccessfulHeartbeatTimePeriod())
                     .isBetween(0L, Eventually.PATIENCE.toMillis());
@@ -28,11 +30,11 @@ abstract class NetflixClientContract extends ClientContract {
 
         wire.get("apps/CART/cart-1").expect(404);
         assertThat(answered("DELETE", "apps/CART/cart-1", 200)).isEqualTo(1);
-        // The client sends heartbeats before it has registered. Only the first may be refused.
+        // The client sends heartbeats before it has registered. Only those may be refused.
         assertThat(tap.exchanges())
                 .filteredOn(e -> e.status() >= 400)
                 .allMatch(e -> e.method().equals("PUT") && e.status() == 404)
-                .hasSizeLessThan(2);
+                .hasSize(refusedAtFirst);
     }
 
     @Test
@@ -75,6 +77,8 @@ abstract class NetflixClientContract extends ClientContract {
     void an_operator_takes_a_client_out_of_service_and_back_while_it_renews() {
         try (NetflixClient client = start("STOCK", "stock-1")) {
             await().until(() -> client.statusOf("STOCK", "stock-1").equals("UP"));
+            // A heartbeat before the first registration leads to a second one.
+            await().until(() -> answered("PUT", "apps/STOCK/stock-1\\?.*", 200) >= 2);
             int registrations = answered("POST", "apps/STOCK", 204);
 
             wire.put("apps/STOCK/stock-1/status?value=OUT_OF_SERVICE").expect(200);

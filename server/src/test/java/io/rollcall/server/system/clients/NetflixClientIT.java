@@ -20,7 +20,7 @@ class NetflixClientIT extends NetflixClientContract {
             wire.delete("apps/LOST/lost-1").expect(200);
 
             await().until(() -> answered("POST", "apps/LOST", 204) > registrations);
-            wire.get("apps/LOST/lost-1").expect(200);
+            await().until(() -> wire.get("apps/LOST/lost-1").isGood());
         }
     }
 

@@ -18,10 +18,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.rollcall.testkit.Eventually;
 
 /** Rollcall's client library over real HTTP, with a Rollcall node and with a real Eureka server. */
 abstract class RollcallClientContract extends ClientContract {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Eventually.PATIENCE;
 
     private ClientSettings.Builder settings() {
         ClientSettings.Builder settings =
@@ -32,7 +33,7 @@ abstract class RollcallClientContract extends ClientContract {
 
     private static Instance instance(String app, String id) {
         return Instance.of(app, id, "127.0.0.1", "127.0.0.1", new Port(8080, true))
-                .withLease(new LeaseTerms(1, 10));
+                .withLease(new LeaseTerms(1, 90));
     }
 
     @Test

@@ -16,15 +16,10 @@ import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -81,6 +76,9 @@ class AlibabaAndNetflixIT {
             cluster.start();
             startAlibaba(alibabaClasses, setup, nacosAddresses, credentials);
             startNetflix(netflixClasses, cluster, setup, credentials);
+            for (HttpTarget application : List.of(alibaba, netflix)) {
+                Eventually.until(() -> application.trySend("GET", "/name", "", Eventually.PATIENCE).isGood());
+            }
             Eventually.asserted(() -> assertThat(calls()).containsExactly("orders called cart", "cart called orders"));
             assertThat(cluster.a.instances()).as("the namespace public").contains(Set.of());
 
@@ -150,8 +148,8 @@ class AlibabaAndNetflixIT {
                 "orders",
                 alibabaPort,
                 List.of(
-                        "javax.net.ssl.trustStore=" + trustStore(setup.trusted()),
-                        "javax.net.ssl.trustStorePassword=public",
+                        "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
+ "javax.net.ssl.trustStorePassword=rollcall",
                         "nacos.remote.client.rpc.tls.enable=true",
                         "nacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + setup.trusted(),
                         // On a busy machine, the first TLS handshake can outlast the client's time-out.
@@ -198,16 +196,5 @@ class AlibabaAndNetflixIT {
         applications.add(TestProcess.java(arguments));
     }
 
-    private Path trustStore(Path authority) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        Path file = folder.resolve("trusted.p12");
-        try (InputStream pem = Files.newInputStream(authority);
-                OutputStream out = Files.newOutputStream(file)) {
-            store.setCertificateEntry(
-                    "rollcall", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-            store.store(out, "public".toCharArray());
-        }
-        return file;
-    }
+    
 }

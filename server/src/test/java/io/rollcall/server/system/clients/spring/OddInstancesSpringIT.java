@@ -37,14 +37,7 @@ class OddInstancesSpringIT {
 
                 String db =
                         "{\"instance\":{\"hostName\":\"db.example\",\"ipAddr\":\"127.0.0.1\",\"port\":{\"$\":5432,\"@enabled\":\"true\"}}}";
-                Eventually.until(() -> server.send(
-                                        "PUT",
-                                        "/api/v1/instances/ORDERS-DB/db-1?ephemeral=false",
-                                        db,
-                                        "Content-Type",
-                                        "application/json")
-                                .status()
-                        == 200);
+                Eventually.asserted(() -> server.putJson("/api/v1/instances/ORDERS-DB/db-1?ephemeral=false", db).expect(200));
                 Eventually.until(
                         () -> !client.discovery().getInstances("orders-db").isEmpty());
             }

@@ -11,11 +11,10 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
 
 /**
  * An unmodified Spring Cloud application that requests persistence with one property. Its entry survives a crash of the
@@ -27,19 +26,11 @@ class PersistentSpringClientIT {
     private static final String SHORT_LEASE = "eureka.instance.lease-expiration-duration-in-seconds=2";
     private static final String PATH = "apps/KEPT/kept-1";
 
-    @TempDir
-    Path folder = Path.of(".");
+    @AutoClose
+    private final RollcallProcess server;
 
-    private RollcallProcess server;
-
-    @BeforeEach
-    void start() {
+    PersistentSpringClientIT(@TempDir Path folder) {
         server = new RollcallProcess("data-dir=" + folder).started();
-    }
-
-    @AfterEach
-    void stop() {
-        server.kill();
     }
 
     @Test
@@ -47,14 +38,13 @@ class PersistentSpringClientIT {
         try (Wiretap tap = new Wiretap(server.port());
                 NetflixClient reader = NetflixClient.start(server.serviceUrl(), "READER", "reader-1")) {
             TestProcess killed = SpringClient.process(tap.serviceUrl(), "kept", PERSISTENT, SHORT_LEASE);
-            try {
+ try (killed) {
                 Eventually.until(() -> tap.answered("PUT", PATH + "\\?.*", 200) >= 3);
                 assertThat(tap.answered("POST", "apps/KEPT", 204)).isPositive();
                 assertThat(mode()).isEqualTo("persistent");
                 Eventually.until(() -> reader.statusOf("KEPT", "kept-1").equals("UP"));
-            } finally {
-                killed.kill();
             }
+            int refusedAtFirst = tap.answered("PUT", PATH + "\\?.*", 404);
             InstanceShapes.register(
                     server.eureka(),
                     "SILENT",
@@ -73,8 +63,8 @@ class PersistentSpringClientIT {
             server.eureka().get(PATH).expect(404);
             Eventually.until(() -> reader.statusOf("KEPT", "kept-1").equals("absent"));
             assertThat(tap.answered("PUT", PATH + "\\?.*", 404))
-                    .as("a renewal before its first registration, perhaps, and none later")
-                    .isLessThanOrEqualTo(1);
+                    .as("only renewals before the first registration are refused")
+.isEqualTo(refusedAtFirst);
         }
     }
 

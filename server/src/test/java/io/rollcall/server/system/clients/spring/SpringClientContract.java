@@ -73,7 +73,7 @@ abstract class SpringClientContract extends ClientContract {
             int registrations = answered("POST", "apps/LOST", 204);
 
             wire.delete("apps/LOST/lost-1").expect(200);
-            await().until(() -> answered("POST", "apps/LOST", 204) > registrations);
+            await().until(() -> answered("POST", "apps/LOST", 204) > registrations && wire.get("apps/LOST/lost-1").isGood());
 
             // Without a value, the status is UNKNOWN until the application reports its own again.
             wire.put("apps/LOST/lost-1/status?value=OUT_OF_SERVICE");
@@ -131,7 +131,8 @@ abstract class SpringClientContract extends ClientContract {
     private void assertOnlyDeltasAfterTheFirstFetch() {
         assertThat(answered("GET", "apps/", 200)).as("full fetches").isEqualTo(1);
         assertThat(answered("GET", "apps/delta", 200)).as("deltas").isPositive();
-        assertThat(tap.exchanges("GET", ".*")).allMatch(e -> e.status() == 200);
+        // The shutdown can end a request before its answer.
+        assertThat(tap.exchanges("GET", ".*")).allMatch(e -> e.status() == 200 || e.status() == 0);
     }
 
     private Map<String, String> statusesOnServer(String app) {

@@ -14,20 +14,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import java.util.function.Predicate;
 
 /** The Spring settings of docs/eureka-clients.md do what that page says. */
 @Tag("system")
 class SpringSettingsIT {
+    @AutoClose
+    private static final RollcallProcess one = new RollcallProcess();
+
+    @AutoClose
+    private static final RollcallProcess other = new RollcallProcess();
+
+    @BeforeAll
+    static void start() {
+        Stream.of(one, other).forEach(RollcallProcess::start);
+        Stream.of(one, other).forEach(RollcallProcess::awaitReady);
+    }
+
     @ParameterizedTest
     @CsvSource({"false,rest-template-timeout", "true,restclient.timeout"})
     void an_application_with_short_time_outs_leaves_a_node_that_hangs(boolean restClient, String timeouts)
-            throws Exception {
-        try (RollcallProcess one = new RollcallProcess().started();
-                RollcallProcess other = new RollcallProcess().started();
+            {
+        String app = "moves-" + restClient;
+        Predicate<RollcallProcess> lists = node -> node.shows(app + "-1");
+        try (
                 SpringClient application = SpringClient.withDefaults(
                         one.serviceUrl() + "," + other.serviceUrl(),
-                        "moves",
-                        List.of(
+                        app, List.of(
                                 "eureka.instance.lease-renewal-interval-in-seconds=6",
                                 "eureka.client.registry-fetch-interval-seconds=6",
                                 "eureka.client.restclient.enabled=" + restClient,
@@ -35,16 +50,16 @@ class SpringSettingsIT {
                                 "eureka.client." + timeouts + ".connect-request-timeout=2000",
                                 "eureka.client." + timeouts + ".socket-timeout=2000"))) {
             // The nodes do not know each other. The application registers again where it renews now.
-            Eventually.until(() -> shows(one) || shows(other));
-            Stream.of(one, other).forEach(node -> node.eureka().delete("apps/MOVES/moves-1"));
-            Eventually.until(() -> shows(one) || shows(other));
-            RollcallProcess home = shows(one) ? one : other;
+            Eventually.until(() -> lists.test(one) || lists.test(other));
+            Stream.of(one, other).forEach(node -> node.eureka().delete("apps/" + app + "/" + app + "-1"));
+            Eventually.until(() -> lists.test(one) || lists.test(other));
+            RollcallProcess home = lists.test(one) ? one : other;
             RollcallProcess next = home == one ? other : one;
 
             home.pause();
             try {
                 // With the default time-outs this takes three minutes, which is longer than the wait.
-                Eventually.until(() -> shows(next));
+                Eventually.until(() -> lists.test(next));
             } finally {
                 home.resume();
             }
@@ -55,14 +70,13 @@ class SpringSettingsIT {
     @Test
     void only_without_its_cache_the_load_balancer_drops_an_instance_with_the_next_poll() {
         String poll = "eureka.client.registry-fetch-interval-seconds=1";
-        try (RollcallProcess node = new RollcallProcess().started();
-                SpringClient cached = SpringClient.withDefaults(node.serviceUrl(), "cached", List.of(poll));
+        try (SpringClient cached = SpringClient.withDefaults(one.serviceUrl(), "cached", List.of(poll));
                 SpringClient direct = SpringClient.withDefaults(
-                        node.serviceUrl(), "direct", List.of(poll, "spring.cloud.loadbalancer.cache.enabled=false"))) {
-            InstanceShapes.register(node.eureka(), "ORDERS", "o-1");
+                        one.serviceUrl(), "direct", List.of(poll, "spring.cloud.loadbalancer.cache.enabled=false"))) {
+            InstanceShapes.register(one.eureka(), "ORDERS", "o-1");
             Eventually.until(() -> chosen(direct) != null && chosen(cached) != null);
 
-            node.eureka().delete("apps/ORDERS/o-1");
+            one.eureka().delete("apps/ORDERS/o-1");
 
             Eventually.until(() -> chosen(direct) == null);
             assertThat(chosen(cached)).as("kept for 35 s").isNotNull();
@@ -73,7 +87,5 @@ class SpringSettingsIT {
         return application.context.getBean(LoadBalancerClient.class).choose("orders");
     }
 
-    private static boolean shows(RollcallProcess node) {
-        return node.eureka().get("apps/MOVES").status() == 200;
-    }
+    
 }
