@@ -43,6 +43,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     @Test
     void a_drain_asks_first_and_keeps_its_instance_while_the_rows_move() {
         look("#app=ORDERS");
+        // The columns move when the lease arrives.
+        see("#instances td.home", "steered");
         new Actions(browser).doubleClick(element("[aria-label='Drain o-1']")).perform();
         seeCommand("drain ORDERS o-1");
         read("dialog", "This leaves no instance up in ORDERS.");
@@ -212,9 +214,10 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
             see("#connection", "Live");
             see("#instances tbody th", "o-1", "s-1");
 
-            assertThat(String.join(" ", texts("#instances tbody tr:has(button) th")))
-                    .isEqualTo(changeable);
-            assertThat(texts(".buttons button")).hasSize(changeable.isEmpty() ? 0 : 1);
+            eventually(() -> {
+                assertThat(String.join(" ", texts("#instances tbody tr:has(button) th"))).isEqualTo(changeable);
+                assertThat(texts(".buttons button")).hasSize(changeable.isEmpty() ? 0 : 1);
+            });
         }
     }
 }

@@ -123,7 +123,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         see("[aria-pressed=true]", "1 down");
         browser.navigate().back();
         see(INSTANCES);
-        assertThat(element("#search").getDomProperty("value")).isEmpty();
+        eventually(() -> assertThat(element("#search").getDomProperty("value")).isEmpty());
     }
 
     @Test
@@ -229,6 +229,7 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
     }
 
     private static void tabTo(String css) {
+        eventually(() -> element(css));
         for (int i = 0; i < 20 && texts(css + ":focus").isEmpty(); i++) {
             key(Keys.TAB);
         }

@@ -31,6 +31,16 @@ import org.openqa.selenium.logging.LogType;
 abstract class HeadlessBrowserTest {
     private static final String INSTALL = "apt-get install chromium chromium-driver";
 
+    /** Clicks an element if a mouse could, in one step. The driver takes two, and misses if the page moves between. */
+    private static final String CLICK =
+            """
+            const target = arguments[0];
+            target.scrollIntoView({block: 'center'});
+            const box = target.getClientRects()[0];
+            const hit = box && document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+            return !target.disabled && target.contains(hit ?? null) && (target.click(), true);
+            """;
+
     @SuppressWarnings("NullAway.Init") // set before all tests, or none is run
     static ChromeDriver browser;
 
@@ -150,14 +160,16 @@ abstract class HeadlessBrowserTest {
 
     /** Clicks the first link or button with a text. */
     static void press(String text) {
-        eventually(() -> browser.findElement(By.xpath("(//a|//button)[normalize-space()='" + text + "']"))
-                .click());
+        By control = By.xpath("(//a|//button)[normalize-space()='" + text + "']");
+        eventually(() -> assertThat(browser.executeScript(CLICK, browser.findElement(control))).as(text).isEqualTo(true));
     }
 
     /** Replaces the content of a field. */
     static void type(String css, String text) {
-        eventually(() -> browser.executeScript("arguments[0].select()", element(css)));
-        element(css).sendKeys(text);
+        eventually(() -> {
+            browser.executeScript("arguments[0].select()", element(css));
+            element(css).sendKeys(text);
+        });
     }
 
     static void choose(String label, String value) {

@@ -80,7 +80,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 eventually(() -> assertThat(number("document.documentElement.scrollWidth"))
                         .as(name)
                         .isLessThanOrEqualTo(look.width));
-                assertThat(strings(FAULTS)).as(name).isEmpty();
+                eventually(() -> assertThat(strings(FAULTS)).as(name).isEmpty());
                 write(look, name);
             }
         } finally {
