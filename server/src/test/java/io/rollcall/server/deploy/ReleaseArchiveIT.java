@@ -18,15 +18,14 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.AutoClose;
+import io.rollcall.server.process.Shell;
 
 /**
  * Starts three secured nodes from the release archive, and watches them with Prometheus, as the guides say. Then it kills
@@ -43,15 +42,15 @@ class ReleaseArchiveIT {
     /** Prometheus scrapes once a minute by default. */
     private static final String FASTER = "global: { scrape_interval: 1s, evaluation_interval: 1s }\n";
 
-    @TempDir
-    Path folder = Path.of(".");
-
     private final List<Integer> ports = Ports.free(3);
-    private final List<TestProcess> nodes = new ArrayList<>();
+    private final Path folder;
 
-    @AfterEach
-    void stop() {
-        nodes.forEach(TestProcess::close);
+    @AutoClose
+    private final Shell shell;
+
+    ReleaseArchiveIT(@TempDir Path folder) {
+        this.folder = folder;
+        shell = new Shell(folder);
     }
 
     /** Unpacks the archive, and returns its folder. */
@@ -61,19 +60,7 @@ class ReleaseArchiveIT {
         return folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
     }
 
-    private ProcessBuilder shell(Path release, Path directory, String script) {
-        ProcessBuilder shell = new ProcessBuilder("bash", "-ec", script).directory(directory.toFile());
-        Map<String, String> environment = shell.environment();
-        environment.merge("PATH", release.resolve("bin").toString(), (path, own) -> own + ":" + path);
-        environment.put("ROLLCALL_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
-        return shell.redirectErrorStream(true);
-    }
 
-    private String run(Path release, String script) {
-        TestProcess run = TestProcess.start(shell(release, folder, script), line -> {});
-        assertThat(run.awaitEnd(Duration.ofMinutes(2))).as(run.output()).isZero();
-        return run.output();
-    }
 
     /** Returns a block of a guide, with the addresses of this test. */
     private String block(Guide guide, String name) {
@@ -113,21 +100,20 @@ class ReleaseArchiveIT {
     void an_alert_after_the_death_of_a_node_leads_to_the_cause() throws IOException {
         Needs.program("prometheus", "apt-get install prometheus");
         Path release = unpack();
+        shell.environment.put("PATH", release.resolve("bin") + ":" + System.getenv("PATH"));
+        shell.environment.put("ROLLCALL_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1");
         String version = release.getFileName().toString().replace("rollcall-", "");
-        assertThat(run(release, "rollcall --version")).startsWith("rollcall " + version + ",");
+        assertThat(shell.run("rollcall --version")).startsWith("rollcall " + version + ",");
         assertThat(JsonText.read(Files.readString(release.resolve("sbom.cdx.json")))
                         .at("/metadata/component/version")
                         .asText())
                 .isEqualTo(version);
 
-        String ops = SecuredSetup.secrets(run(release, block(SecurityGuideIT.GUIDE, "init-cluster")))
+        String ops = SecuredSetup.secrets(shell.run(block(SecurityGuideIT.GUIDE, "init-cluster")))
                 .get(0);
         Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
-        run(release, block(METRICS, "prometheus-secret"));
-        for (String name : NAMES) {
-            Path own = folder.resolve("cluster").resolve(name);
-            nodes.add(TestProcess.start(shell(release, own, "exec rollcall --config rollcall.yaml"), line -> {}));
-        }
+        shell.run(block(METRICS, "prometheus-secret"));
+        List<TestProcess> nodes = NAMES.stream().map(name -> shell.start("cd cluster/" + name + "; exec rollcall --config rollcall.yaml")).toList();
         HttpClient client = SecuredNode.trusting(folder.resolve("cluster/clients"));
         for (int i = 0; i < NAMES.size(); i++) {
             Awaitility.await().atMost(PATIENCE).until(node(i, client, "")::isReady);
@@ -151,7 +137,7 @@ class ReleaseArchiveIT {
                     .until(() -> prometheus.firing("RollcallDown").isPresent());
             String commands = commands(prometheus.firing("RollcallDown").orElseThrow());
             String all = "NODES=https://127.0.0.1:" + ports.get(0) + ",https://127.0.0.1:" + ports.get(1) + "\n";
-            assertThat(run(release, all + commands)).containsPattern("127.0.0.1:" + ports.get(2) + " +c +down");
+            assertThat(shell.run(all + commands)).containsPattern("127.0.0.1:" + ports.get(2) + " +c +down");
         }
     }
 }

@@ -116,9 +116,7 @@ class MigrationGuideIT {
         }
 
         void awaitFleet(String machine) {
-            Eventually.until(
-                    "all clients at " + machine,
-                    () -> at(machine).instances().orElse(Set.of()).containsAll(fleet.ids()));
+            fleet.awaitListed(at(machine));
         }
 
         void watch(String machine) {

@@ -7,18 +7,34 @@ import io.rollcall.testkit.HttpTarget;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 
 @Tag("system")
 class RollcallProcessIT {
     @Test
-    void a_node_serves_at_the_printed_url_and_exits_with_0_on_sigterm() {
-        try (RollcallProcess node = new RollcallProcess().started()) {
+    void a_plain_node_serves_at_the_printed_url_loads_no_other_protocol_and_exits_with_0(@TempDir Path folder) throws IOException {
+        try (RollcallProcess node = new RollcallProcess()) {
+            node.in(folder).withJavaOptions("-Xlog:class+load:file=classes.log").started();
             String printed = node.process()
                     .awaitLine(Pattern.compile("http://\\S+/eureka/"), Eventually.PATIENCE)
                     .group();
             HttpTarget.of(printed).getJson("apps").expect(200);
+            node.get("/metrics").expect(200);
 
             assertThat(node.stop()).as(node.output()).isZero();
         }
+        assertThat(folder.resolve("rollcall-data")).doesNotExist();
+        assertThat(folder.resolve("classes.log"))
+                .content()
+                .contains("nacos.NacosFeature ")
+                .doesNotContain("nacos.NacosPart", "nacos.grpc.", "nacos.http.", "nacos.naming.", "NettyServerBuilder");
+        assertThat(Files.readAllLines(folder.resolve("classes.log")))
+                .filteredOn(line ->
+                        line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
+                .isNotEmpty()
+                .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));
     }
 }

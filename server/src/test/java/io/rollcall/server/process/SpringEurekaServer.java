@@ -93,13 +93,16 @@ public final class SpringEurekaServer extends ServerProcess {
         return turn() != 0;
     }
 
+    /** Returns the class path of Spring Cloud Netflix. Skips the test if it is not built. */
+    public static String classPath() throws IOException {
+        Path list = Path.of(System.getProperty("spring.eureka.classpath", "reference/target/spring-eureka.classpath"));
+        return Files.readString(Needs.file(list, "mvn -f server/reference package")).strip();
+    }
+
     private static List<String> program() {
-        Path list = Needs.file(
-                Path.of(System.getProperty("spring.eureka.classpath", "reference/target/spring-eureka.classpath")),
-                "mvn -f server/reference package");
         try {
             Path own = applicationJar();
-            String classPath = own + File.pathSeparator + Files.readString(list).strip();
+            String classPath = own + File.pathSeparator + classPath();
             return StartArchive.speedUp(
                     List.of("-cp", classPath, EurekaApplication.class.getName()), own, SpringEurekaServer::exercise);
         } catch (IOException failed) {

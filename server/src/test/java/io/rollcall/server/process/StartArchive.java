@@ -5,13 +5,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
 
 /**
  * Archives of loaded classes, with which a server starts in about 60 % of the time. One costs about two starts, so only
@@ -38,14 +39,17 @@ final class StartArchive {
             int key = Objects.hash(program, Files.getLastModifiedTime(jar).toMillis(), Runtime.version() + "");
             Path archive = Files.createDirectories(Path.of(folder).toAbsolutePath())
                     .resolve(Integer.toHexString(key) + ".jsa");
-            if (TRIED.add(archive) && !Files.exists(archive)) {
-                // Another JVM may do the same, so the archive appears in one step.
-                Path own = Files.createTempDirectory(Path.of(folder).toAbsolutePath(), "exercise");
-                Path written = own.resolve("classes.jsa");
-                exercise.apply(with("-XX:ArchiveClassesAtExit=" + written, program), own)
-                        .stop();
-                if (Files.exists(written)) {
-                    Files.move(written, archive, StandardCopyOption.ATOMIC_MOVE);
+
+            // Other JVMs of the tests wait for the archive, instead of creating it too.
+            try (FileChannel lock = FileChannel.open(Path.of(archive + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                if (TRIED.add(archive) && !Files.exists(archive)) {
+                    Path own = Files.createTempDirectory(archive.getParent(), "exercise");
+ Path written = own.resolve("classes.jsa");
+                    exercise.apply(with("-XX:ArchiveClassesAtExit=" + written, program), own).stop();
+                    if (Files.exists(written)) {
+                        Files.move(written, archive);
+                    }
                 }
             }
             return Files.exists(archive) ? with("-XX:SharedArchiveFile=" + archive, program) : program;

@@ -106,25 +106,23 @@ public final class Traffic implements AutoCloseable {
         return turn != 0 && turn == server.turn();
     }
 
-    /** Registers clients that are spread over the servers. Each renews every second. */
+    /** Registers clients that are spread over the servers and renew every second. Waits until all servers list them. */
     public static Traffic of(int count, Duration lease, List<? extends ShowsInstances> servers) {
-        return new Traffic().add(count, unique(lease), Duration.ofSeconds(1), servers, servers.size());
+        Traffic traffic = new Traffic().add(count, unique(lease), Duration.ofSeconds(1), servers, servers.size());
+        servers.forEach(traffic::awaitListed);
+        return traffic;
     }
 
-    /**
-     * Registers clients that renew every second, and waits until all servers list them. Visitors at each server also
-     * register, read, renew and cancel.
-     */
+    /** Like {@link #of}, with visitors at each server that register, read, renew and cancel. */
     public static Traffic steady(int count, List<? extends ShowsInstances> servers) {
-        Traffic traffic =
-                of(count, STEADY_LEASE, servers);
-        for (ShowsInstances server : servers) {
-            Eventually.until(
-                    server + " lists all clients",
-                    () -> server.instances().orElse(Set.of()).containsAll(traffic.ids()));
-            traffic.tasks.pausing(BETWEEN_VISITS, () -> traffic.visit(server));
-        }
+        Traffic traffic = of(count, STEADY_LEASE, servers);
+        servers.forEach(server -> traffic.tasks.pausing(BETWEEN_VISITS, () -> traffic.visit(server)));
         return traffic;
+    }
+
+    /** Waits until a server lists all clients. */
+    public void awaitListed(ShowsInstances server) {
+        Eventually.asserted(() -> assertThat(server.instances().orElse(Set.of())).as("at %s", server).containsAll(ids()));
     }
 
     /** Returns instances whose ids no other test uses. */

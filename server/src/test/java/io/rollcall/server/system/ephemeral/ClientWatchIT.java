@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Flow;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,8 +49,13 @@ class ClientWatchIT {
 
     private static final Backoff SOON_AGAIN = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
 
+    @AutoClose
     private static ProxyNetwork network;
+
+    @AutoClose
     private static ProcessCluster cluster;
+
+    @AutoClose
     private static Traffic fleet;
 
     @AutoClose
@@ -63,16 +67,11 @@ class ClientWatchIT {
     static void start(@TempDir Path folder) {
         network = new ProxyNetwork();
         cluster = new ProcessCluster(folder, network)
-                .persistent().with("sync.timeout=5m").start();
+                .persistent().with("sync.timeout=2m").start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
     }
 
-    @AfterAll
-    static void stop() {
-        fleet.close();
-        cluster.close();
-        network.close();
-    }
+
 
     @BeforeEach
     void watch() {
@@ -227,7 +226,6 @@ class ClientWatchIT {
         assertThat(client.counts().watchedSnapshots()).isEqualTo(before.watchedSnapshots());
         assertThat(number("stays")).contains("1");
         assertThat(losses.ids).isEmpty();
-        
     }
 
     @Test
@@ -253,7 +251,7 @@ class ClientWatchIT {
         cancel("stands");
     }
 
-    
+
 
     /** Collects the instances that the client has reported as gone. */
     private static final class Losses implements Flow.Subscriber<RegistryChange> {
@@ -280,7 +278,5 @@ class ClientWatchIT {
         public void onComplete() {
             // The client is closed.
         }
-
-        
     }
 }

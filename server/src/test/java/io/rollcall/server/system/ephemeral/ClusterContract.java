@@ -34,6 +34,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ClusterContract {
     private static final Duration LEASE = Duration.ofSeconds(8);
+    private static final Duration BEYOND_LEASE = LEASE.plusSeconds(2);
 
     private ClusterNetwork network;
     private ProcessCluster cluster;
@@ -114,8 +115,8 @@ abstract class ClusterContract {
                         "the end of the dead instance", () -> !lost.losses().isEmpty());
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
                 others.forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
-                clients.renewFor(LEASE);
-                watch.awaitLooks(50, others);
+                clients.renewFor(LEASE );
+ watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
                 assertThat(clients.moves()).isGreaterThanOrEqualTo(10);
 
@@ -128,41 +129,37 @@ abstract class ClusterContract {
     @Test
     void a_node_that_was_suspended_for_longer_than_a_lease_evicts_no_live_instance() {
         long configured = Long.getLong("rollcall.cluster.stop", 0);
-        Duration pause = configured > 0 ? Duration.ofSeconds(configured) : LEASE.plusSeconds(2);
+        Duration pause = configured > 0 ? Duration.ofSeconds(configured) : BEYOND_LEASE;
         Duration lease = configured > 0 ? Duration.ofSeconds(configured * 2 / 3) : LEASE;
-        try (Traffic clients = Traffic.of(30, lease, cluster.nodes)) {
-            cluster.awaitShown(clients.ids());
-            try (Watch watch = new Watch(List.of(cluster.b, cluster.c), clients.ids())) {
-                cluster.a.pause();
-                clients.renewFor(pause);
-                try (Watch all = new Watch(cluster.nodes, clients.ids())) {
-                    cluster.a.resume();
-                    clients.renewFor(lease);
-                    cluster.awaitWhole();
+        try (Traffic clients = Traffic.of(30, lease, cluster.nodes);
+                Watch watch = new Watch(List.of(cluster.b, cluster.c), clients.ids())) {
+            cluster.a.pause();
+            clients.renewFor(pause);
+            try (Watch all = new Watch(cluster.nodes, clients.ids())) {
+                cluster.a.resume();
+                clients.renewFor(lease.plusSeconds(2));
+                cluster.awaitWhole();
 
-                    all.awaitLooks(10, cluster.nodes);
-                    all.assertNothingLost(cluster::output);
-                }
-                watch.assertNothingLost(cluster::output);
+                all.awaitLooks(10, cluster.nodes);
+                all.assertNothingLost(cluster::output);
             }
+            watch.assertNothingLost(cluster::output);
             cluster.awaitShown(clients.ids());
         }
     }
 
     @Test
     void a_restarted_node_is_ready_only_when_it_lists_all_instances() {
-        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
-            cluster.awaitShown(clients.ids());
-            try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
-                cluster.a.kill();
-                Eventually.until("the clients leave node a", () -> clients.moves() >= 10);
-                cluster.a.started();
-                cluster.awaitWhole();
-                clients.renewFor(LEASE);
+        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
+                Watch watch = new Watch(cluster.nodes, clients.ids())) {
+            cluster.a.kill();
+            Eventually.until("the clients leave node a", () -> clients.moves() >= 10);
+            cluster.a.started();
+            cluster.awaitWhole();
+            clients.renewFor(BEYOND_LEASE);
 
-                watch.awaitLooks(20, cluster.nodes);
-                watch.assertNothingLost(cluster::output);
-            }
+            watch.awaitLooks(20, cluster.nodes);
+            watch.assertNothingLost(cluster::output);
         }
     }
 
@@ -210,24 +207,22 @@ abstract class ClusterContract {
 
     @Test
     void a_link_that_drops_delays_and_resets_in_one_direction_loses_no_instance() {
-        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
-            cluster.awaitShown(clients.ids());
-            try (Watch watch = new Watch(cluster.nodes, clients.ids())) {
-                network.lose("a", "b");
-                clients.renewFor(LEASE);
-                awaitPartition(cluster.a);
-                network.heal();
-                network.delay(Duration.ofMillis(200));
-                network.reset();
-                clients.renewFor(LEASE);
-                network.heal();
-                network.cut("b", "c");
-                clients.renewFor(LEASE);
-                network.heal();
-                cluster.awaitWhole();
+        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
+                Watch watch = new Watch(cluster.nodes, clients.ids())) {
+            network.lose("a", "b");
+            clients.renewFor(BEYOND_LEASE);
+            awaitPartition(cluster.a);
+            network.heal();
+            network.delay(Duration.ofMillis(200));
+            network.reset();
+            clients.renewFor(BEYOND_LEASE);
+            network.heal();
+            network.cut("b", "c");
+            clients.renewFor(BEYOND_LEASE);
+            network.heal();
+            cluster.awaitWhole();
 
-                watch.assertNothingLost(cluster::output);
-            }
+            watch.assertNothingLost(cluster::output);
         }
     }
 

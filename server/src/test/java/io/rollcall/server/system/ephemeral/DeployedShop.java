@@ -12,14 +12,11 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** An instance of a service: a small HTTP server, and the client that registers it. */
 final class DeployedShop implements AutoCloseable {
     private final HttpServer http;
-    private final ExecutorService threads = Executors.newFixedThreadPool(4);
     private final AtomicInteger calls = new AtomicInteger();
     private final InstanceKey key;
     final RegistryClient client;
@@ -36,7 +33,6 @@ final class DeployedShop implements AutoCloseable {
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
-        http.setExecutor(threads);
         http.start();
         Instance instance = Instance.of(
                         app,
@@ -64,7 +60,6 @@ final class DeployedShop implements AutoCloseable {
     /** Stops the server, so that further calls fail. */
     void stopServing() {
         http.stop(0);
-        threads.shutdown();
     }
 
     @Override

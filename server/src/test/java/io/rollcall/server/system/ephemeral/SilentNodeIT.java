@@ -51,32 +51,29 @@ class SilentNodeIT {
     void no_instance_is_missing_while_its_client_waits_for_a_suspended_node() {
         // The clients wait longer than two leases before they renew at another node.
         try (ProcessCluster cluster = cluster(SILENT_HOME);
-                Traffic clients = Traffic.of(9, LEASE, cluster.nodes).patient(PATIENCE)) {
-            cluster.awaitShown(clients.ids());
+                Traffic clients = Traffic.of(9, LEASE, cluster.nodes).patient(PATIENCE);
+                Watch watch = new Watch(cluster.without(cluster.a), clients.ids())) {
             List<RollcallProcess> others = List.of(cluster.b, cluster.c);
-            try (Watch watch = new Watch(others, clients.ids())) {
-                endWithClient(cluster, RollcallProcess::pause);
+            endWithClient(cluster, RollcallProcess::pause);
 
-                Eventually.until("the clients of node a renew at other nodes", () -> clients.moves() >= 3);
-                assertThat(cluster.c.shows("dead")).isTrue();
-                Eventually.asserted(() -> {
-                    assertThat(cluster.b.get("/api/v1/protection").text())
-                        .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
-                    assertThat(cluster.b.output())
-                        .contains("a has not answered since", "stay listed until", "DELETE /api/v1/protection");
-                });
+            Eventually.until("the clients of node a renew at other nodes", () -> clients.moves() >= 3);
+            assertThat(cluster.c.shows("dead")).isTrue();
+            Eventually.asserted(() -> {
+                assertThat(cluster.b.get("/api/v1/protection").text())
+                    .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
+                assertThat(cluster.b.output())
+                    .contains("a has not answered since", "stay listed until", "DELETE /api/v1/protection");
+            });
 
-                awaitGone("dead", others);
-                watch.awaitLooks(50, others);
-                watch.assertNothingLost(cluster::output);
-            }
+            awaitGone("dead", others);
+            watch.awaitLooks(50, others);
+            watch.assertNothingLost(cluster::output);
         }
     }
 
     @Test
     void instances_that_died_with_a_killed_node_disappear_after_their_lease() {
         try (ProcessCluster cluster = cluster(Duration.ofHours(1))) {
-
             endWithClient(cluster, RollcallProcess::kill);
 
             // Long before the hour for which the instances of a silent node stay.

@@ -150,7 +150,7 @@ class MixedClusterIT {
         try (Traffic clients = new Traffic()) {
             cluster.all.forEach(
                     member -> clients.add(5, Traffic.unique(LEASE), Duration.ofSeconds(1), List.of(member), 1));
-            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, clients.ids()));
+            cluster.all.forEach(clients::awaitListed);
             try (Watch watch = new Watch(cluster.all, clients.ids())) {
                 clients.renewFor(UNTIL_EVICTION);
 
@@ -164,7 +164,6 @@ class MixedClusterIT {
     @Test
     void no_client_is_missing_while_a_member_of_each_kind_is_killed_and_restarted() {
         try (Traffic crowd = Traffic.of(20, LEASE, cluster.all)) {
-            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, crowd.ids()));
             for (ServerProcess member :
                     Boolean.getBoolean("long") ? cluster.all : List.of(cluster.spring1, cluster.ours3)) {
                 try (Watch watch = new Watch(cluster.all, crowd.ids())) {

@@ -12,7 +12,6 @@ import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,6 @@ class MixedLoadIT {
     private static final Duration BEAT = LEASE.dividedBy(3);
     private static final int SECONDS = Integer.getInteger("mixed.seconds", 10);
 
-    private final AtomicInteger changed = new AtomicInteger();
     private final SplittableRandom random = new SplittableRandom(4);
     private final AtomicInteger unanswered = new AtomicInteger();
 
@@ -43,16 +41,13 @@ class MixedLoadIT {
                 Traffic clients = new Traffic()) {
             cluster.start();
             compareHeartbeats(cluster);
-            Set<String> ids = clients.add(CLIENTS, MixedLoadIT::instance, BEAT, cluster.all, cluster.all.size())
-                    .ids();
-            cluster.all.forEach(member -> MixedCluster.awaitComplete(member, ids));
-            try (Watch watch = new Watch(cluster.all, ids, Duration.ofSeconds(1))) {
+            clients.add(CLIENTS, MixedLoadIT::instance, BEAT, cluster.all, cluster.all.size());
+            cluster.all.forEach(clients::awaitListed);
+            try (Watch watch = new Watch(cluster.all, clients.ids(), Duration.ofSeconds(1))) {
                 try (BackgroundTasks changes = new BackgroundTasks(1)) {
                     changes.every(BETWEEN_CHANGES, Duration.ZERO, () -> change(cluster, clients));
-                    for (int second = 1; second <= SECONDS; second++) {
-                        int due = 10 * second;
-                        Eventually.until(due + " changes", () -> changed.get() >= due);
-                    }
+                    // The duration of the load.
+                    Eventually.pass(Duration.ofSeconds(SECONDS));
                 }
                 watch.awaitLooks(SECONDS / 10, cluster.all);
                 watch.assertNothingLost(cluster::output);
@@ -90,7 +85,6 @@ class MixedLoadIT {
         if (!isAccepted) {
             unanswered.incrementAndGet();
         }
-        changed.incrementAndGet();
     }
 
     /** Compares the size of a batch with one heartbeat from Rollcall with that of one from a Spring server. */

@@ -11,7 +11,6 @@ import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.rollcall.server.process.SpringEurekaServer;
 
 /** A Spring Cloud Alibaba and a Spring Cloud Netflix application, in one namespace of a secured cluster. */
 @Tag("system")
@@ -59,11 +59,7 @@ class AlibabaAndNetflixIT {
     @Test
     void they_call_each_other_by_name_while_one_node_after_the_other_is_killed() throws Exception {
         String alibabaClasses = NacosPrograms.classPath(NacosPrograms.NEWEST);
-        String netflixClasses = Files.readString(Needs.file(
-                        Path.of(System.getProperty(
-                                "spring.eureka.classpath", "reference/target/spring-eureka.classpath")),
-                        "mvn -f server/reference package"))
-                .strip();
+        String netflixClasses = SpringEurekaServer.classPath();
         try (ProcessCluster cluster = new ProcessCluster(folder).secured()) {
             List<String> nacosAddresses = new ArrayList<>();
             for (RollcallProcess node : cluster.nodes) {
@@ -195,6 +191,4 @@ class AlibabaAndNetflixIT {
         arguments.addAll(List.of("-cp", own + File.pathSeparator + classes, CallingApplication.class.getName()));
         applications.add(TestProcess.java(arguments));
     }
-
-    
 }

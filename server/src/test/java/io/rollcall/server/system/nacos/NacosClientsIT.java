@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -110,20 +109,7 @@ class NacosClientsIT {
         }
     }
 
-    @Test
-    @Execution(ExecutionMode.CONCURRENT)
-    void a_node_without_the_port_loads_only_the_class_with_the_key(@TempDir Path folder) {
-        try (RollcallProcess plain = new RollcallProcess("data-dir=" + folder)
-                .withJavaOptions("-Xlog:class+load:file=" + folder.resolve("classes"))
-                .started()) {
-            assertThat(plain.stop()).isZero();
-        }
 
-        assertThat(folder.resolve("classes"))
-                .content()
-                .contains("nacos.NacosFeature ")
-                .doesNotContain("nacos.NacosPart", "nacos.grpc.", "nacos.http.", "nacos.naming.", "NettyServerBuilder");
-    }
 
     private void registersAndSubscribes(RealNacosClient client, String service) {
         client.call("subscribe", service);

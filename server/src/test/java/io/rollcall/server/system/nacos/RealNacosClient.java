@@ -38,8 +38,7 @@ final class RealNacosClient implements AutoCloseable {
         if (version.equals(NODE_JS)) {
             command.addAll(List.of("node", NacosPrograms.installNodeClient(home).toString()));
         } else {
-            command.addAll(
-                    List.of(TestProcess.javaHome("java"), "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+            command.addAll(TestProcess.JAVA);
             command.addAll(NacosPrograms.javaOptions(home));
             command.addAll(List.of(
                     "-cp",

@@ -71,7 +71,6 @@ class PersistentClusterIT {
                     watch.awaitLooks(0, List.of(last));
                     watch.assertNothingLost(cluster::output);
                 }
-                
     }
 
     private static void assertRefused(HttpAnswer answer) {

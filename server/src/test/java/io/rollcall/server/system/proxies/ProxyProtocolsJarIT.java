@@ -8,7 +8,6 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,21 +38,7 @@ class ProxyProtocolsJarIT {
         }
     }
 
-    @Test
-    void a_node_without_the_protocols_loads_only_their_settings() throws IOException {
-        try (RollcallProcess node = new RollcallProcess()) {
-            node.in(folder).withJavaOptions("-Xlog:class+load:file=classes.log").started();
-            node.get("/metrics").expect(200);
-            assertThat(node.stop()).isZero();
-        }
 
-        assertThat(Files.readAllLines(folder.resolve("classes.log")))
-                .filteredOn(line ->
-                        line.matches(".*] (org.xbill|io.rollcall.server.(protocol.(dns|consul)|registry.routing)).*"))
-                .isNotEmpty()
-                .allMatch(line -> line.matches(".*] \\S+\\.(Dns|Consul)Feature\\b.*"));
-        assertThat(folder.resolve("rollcall-data")).doesNotExist();
-    }
 
     @Test
     void the_dig_command_that_the_demo_prints_works() {

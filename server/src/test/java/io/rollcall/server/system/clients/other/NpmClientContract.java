@@ -11,7 +11,6 @@ import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import java.util.Locale;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,9 +35,7 @@ abstract class NpmClientContract {
         NpmClient.install();
     }
 
-    private static ConditionFactory await() {
-        return Awaitility.await().atMost(Eventually.PATIENCE);
-    }
+
 
     private String statusOf(String path) {
         return wire.json(path).at("/instance/status").asText();
@@ -55,11 +52,11 @@ abstract class NpmClientContract {
             assertThat(client.told("registered")).isEqualTo(1);
             assertThat(statusOf(path)).isEqualTo("UP");
             client.awaitTold("heartbeat", 3);
-            await().until(() -> client.instancesOf(app).contains(id));
+            Eventually.until(() -> client.instancesOf(app).contains(id));
             assertThat(client.instancesAt(app)).contains(id);
 
             InstanceShapes.register(wire, "ORDERS-" + fetches, "orders-1");
-            await().until(() -> client.instancesOf("ORDERS-" + fetches).contains("orders-1"));
+            Eventually.until(() -> client.instancesOf("ORDERS-" + fetches).contains("orders-1"));
 
             assertThat(client.stop()).isZero();
             assertThat(client.told("deregistered")).isEqualTo(1);
@@ -72,12 +69,12 @@ abstract class NpmClientContract {
         InstanceShapes.register(wire, "STOCK", "stock-1");
         InstanceShapes.register(wire, "STOCK", "stock-2");
         try (NpmClient client = NpmClient.start(server, "npm-app", "npm-reader", "full")) {
-            await().until(() -> client.instancesOf("STOCK").size() == 2);
+            Eventually.until(() -> client.instancesOf("STOCK").size() == 2);
 
             wire.put("apps/STOCK/stock-1/status?value=OUT_OF_SERVICE");
-            await().until(() -> client.instancesOf("STOCK").toString().equals("[stock-2]"));
+            Eventually.until(() -> client.instancesOf("STOCK").toString().equals("[stock-2]"));
             wire.delete("apps/STOCK/stock-2");
-            await().until(() -> client.instancesOf("STOCK").isEmpty());
+            Eventually.until(() -> client.instancesOf("STOCK").isEmpty());
         }
     }
 
@@ -86,13 +83,13 @@ abstract class NpmClientContract {
     void an_instance_that_replaces_another_at_the_same_host_and_port_is_called() {
         InstanceShapes.register(wire, "SHOP", InstanceBody.up("SHOP", "shop-1").with("hostName", "shop"));
         try (NpmClient client = NpmClient.start(server, "npm-app", "npm-follower", "delta")) {
-            await().until(() -> client.instancesOf("SHOP").toString().equals("[shop-1]"));
+            Eventually.until(() -> client.instancesOf("SHOP").toString().equals("[shop-1]"));
 
             wire.delete("apps/SHOP/shop-1");
             InstanceShapes.register(
                     wire, "SHOP", InstanceBody.up("SHOP", "a-later-one").with("hostName", "shop"));
 
-            await().during(Duration.ofSeconds(2))
+            Awaitility.await().atMost(Eventually.PATIENCE).during(Duration.ofSeconds(2))
                     .until(() -> client.instancesOf("SHOP").toString().equals("[a-later-one]"));
         }
     }
@@ -103,7 +100,7 @@ abstract class NpmClientContract {
             wire.delete("apps/NPM-APP/npm-lost");
 
             client.awaitTold("registered", 2);
-            await().until(() -> statusOf("apps/NPM-APP/npm-lost").equals("UP"));
+            Eventually.until(() -> statusOf("apps/NPM-APP/npm-lost").equals("UP"));
         }
     }
 }

@@ -86,6 +86,4 @@ class SpringSettingsIT {
     private static @Nullable ServiceInstance chosen(SpringClient application) {
         return application.context.getBean(LoadBalancerClient.class).choose("orders");
     }
-
-    
 }
