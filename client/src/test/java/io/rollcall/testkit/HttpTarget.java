@@ -73,10 +73,10 @@ public interface HttpTarget {
         return send(method, path, body.getBytes(StandardCharsets.UTF_8), headers);
     }
 
-    /** Sends a request with exactly these headers. Fails if there is no answer within 20 s. */
+    /** Sends a request with exactly these headers. Fails if there is no answer. */
     default HttpAnswer send(String method, String path, byte[] body, String... headers) {
         try {
-            return Client.send(client(), Duration.ofSeconds(20), method, url() + path, body, headers);
+            return Client.send(client(), Eventually.PATIENCE, method, url() + path, body, headers);
         } catch (IOException lost) {
             throw new UncheckedIOException(method + " " + url() + path, lost);
         }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.guides.Guide;
 import io.rollcall.server.guides.SecurityGuideIT;
 import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
@@ -21,11 +22,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AutoClose;
-import io.rollcall.server.process.Shell;
 
 /**
  * Starts three secured nodes from the release archive, and watches them with Prometheus, as the guides say. Then it kills
@@ -59,8 +59,6 @@ class ReleaseArchiveIT {
         TestProcess.run(Duration.ofMinutes(1), List.of("tar", "xzf", archive.toString(), "-C", folder.toString()));
         return folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
     }
-
-
 
     /** Returns a block of a guide, with the addresses of this test. */
     private String block(Guide guide, String name) {
@@ -113,7 +111,9 @@ class ReleaseArchiveIT {
                 .get(0);
         Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
         shell.run(block(METRICS, "prometheus-secret"));
-        List<TestProcess> nodes = NAMES.stream().map(name -> shell.start("cd cluster/" + name + "; exec rollcall --config rollcall.yaml")).toList();
+        List<TestProcess> nodes = NAMES.stream()
+                .map(name -> shell.start("cd cluster/" + name + "; exec rollcall --config rollcall.yaml"))
+                .toList();
         HttpClient client = SecuredNode.trusting(folder.resolve("cluster/clients"));
         for (int i = 0; i < NAMES.size(); i++) {
             Awaitility.await().atMost(PATIENCE).until(node(i, client, "")::isReady);

@@ -3,6 +3,7 @@ package io.rollcall.server.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.Shell;
+import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.rollcall.server.process.traffic.ShowsInstances;
 
 /** Runs the commands of the README in a shell, from top to bottom, as printed except for the build and the ports. */
 @Tag("system")

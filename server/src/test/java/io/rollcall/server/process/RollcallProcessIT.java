@@ -4,18 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
 
 @Tag("system")
 class RollcallProcessIT {
     @Test
-    void a_plain_node_serves_at_the_printed_url_loads_no_other_protocol_and_exits_with_0(@TempDir Path folder) throws IOException {
+    void a_plain_node_serves_at_the_printed_url_loads_no_other_protocol_and_exits_with_0(@TempDir Path folder)
+            throws IOException {
         try (RollcallProcess node = new RollcallProcess()) {
             node.in(folder).withJavaOptions("-Xlog:class+load:file=classes.log").started();
             String printed = node.process()

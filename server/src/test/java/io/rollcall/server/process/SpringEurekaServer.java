@@ -96,7 +96,8 @@ public final class SpringEurekaServer extends ServerProcess {
     /** Returns the class path of Spring Cloud Netflix. Skips the test if it is not built. */
     public static String classPath() throws IOException {
         Path list = Path.of(System.getProperty("spring.eureka.classpath", "reference/target/spring-eureka.classpath"));
-        return Files.readString(Needs.file(list, "mvn -f server/reference package")).strip();
+        return Files.readString(Needs.file(list, "mvn -f server/reference package"))
+                .strip();
     }
 
     private static List<String> program() {

@@ -3,16 +3,16 @@ package io.rollcall.server.process;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import java.nio.channels.FileChannel;
-import java.nio.file.StandardOpenOption;
 
 /**
  * Archives of loaded classes, with which a server starts in about 60 % of the time. One costs about two starts, so only
@@ -41,12 +41,14 @@ final class StartArchive {
                     .resolve(Integer.toHexString(key) + ".jsa");
 
             // Other JVMs of the tests wait for the archive, instead of creating it too.
-            try (FileChannel lock = FileChannel.open(Path.of(archive + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel lock =
+                    FileChannel.open(Path.of(archive + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 lock.lock();
                 if (TRIED.add(archive) && !Files.exists(archive)) {
                     Path own = Files.createTempDirectory(archive.getParent(), "exercise");
- Path written = own.resolve("classes.jsa");
-                    exercise.apply(with("-XX:ArchiveClassesAtExit=" + written, program), own).stop();
+                    Path written = own.resolve("classes.jsa");
+                    exercise.apply(with("-XX:ArchiveClassesAtExit=" + written, program), own)
+                            .stop();
                     if (Files.exists(written)) {
                         Files.move(written, archive);
                     }

@@ -122,7 +122,9 @@ public final class Traffic implements AutoCloseable {
 
     /** Waits until a server lists all clients. */
     public void awaitListed(ShowsInstances server) {
-        Eventually.asserted(() -> assertThat(server.instances().orElse(Set.of())).as("at %s", server).containsAll(ids()));
+        Eventually.asserted(() -> assertThat(server.instances().orElse(Set.of()))
+                .as("at %s", server)
+                .containsAll(ids()));
     }
 
     /** Returns instances whose ids no other test uses. */

@@ -18,6 +18,7 @@ import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
 
 /**
  * Rollcall's client library watches three real nodes while they are killed and restarted. It continues where it was,
@@ -67,18 +67,19 @@ class ClientWatchIT {
     static void start(@TempDir Path folder) {
         network = new ProxyNetwork();
         cluster = new ProcessCluster(folder, network)
-                .persistent().with("sync.timeout=2m").start();
+                .persistent()
+                .with("sync.timeout=2m")
+                .start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
     }
-
-
 
     @BeforeEach
     void watch() {
         cluster.awaitShown(fleet.ids());
         // The first watch of a node can take longer than a client waits before it polls.
         for (RollcallProcess node : List.of(cluster.a, cluster.b)) {
-            try (RegistryClient first = RegistryClient.start(ClientSettings.builder().server(node.serviceUrl()).build())) {
+            try (RegistryClient first = RegistryClient.start(
+                    ClientSettings.builder().server(node.serviceUrl()).build())) {
                 Eventually.until(first::isWatching);
             }
         }
@@ -250,8 +251,6 @@ class ClientWatchIT {
         assertThat(losses.ids).doesNotContain("stands");
         cancel("stands");
     }
-
-
 
     /** Collects the instances that the client has reported as gone. */
     private static final class Losses implements Flow.Subscriber<RegistryChange> {

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests three real nodes. Each change reaches all nodes, and no client that renews is lost when nodes or links fail.
@@ -71,7 +71,8 @@ abstract class ClusterContract {
         }
         cluster.awaitWhole();
         Eventually.asserted(() -> assertThat(cluster.nodes).allSatisfy(node -> {
-            node.instances().orElse(Set.of()).forEach(id -> FleetInstance.of(id, LEASE).cancel(node));
+            node.instances().orElse(Set.of()).forEach(id -> FleetInstance.of(id, LEASE)
+                    .cancel(node));
             assertThat(node.instances()).contains(Set.of());
         }));
     }
@@ -115,8 +116,8 @@ abstract class ClusterContract {
                         "the end of the dead instance", () -> !lost.losses().isEmpty());
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
                 others.forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
-                clients.renewFor(LEASE );
- watch.awaitLooks(50, others);
+                clients.renewFor(LEASE);
+                watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
                 assertThat(clients.moves()).isGreaterThanOrEqualTo(10);
 
@@ -200,7 +201,8 @@ abstract class ClusterContract {
         expected.addAll(Set.of("left", "right"));
         expected.removeAll(Set.of("i-0", "i-1"));
         cluster.awaitShown(expected);
-        Eventually.asserted(() -> assertThat(cluster.nodes).extracting(node -> note(node, newer)).containsOnly("by the right"));
+        Eventually.asserted(() ->
+                assertThat(cluster.nodes).extracting(node -> note(node, newer)).containsOnly("by the right"));
         cluster.awaitEqualDigests();
         cluster.awaitWhole();
     }

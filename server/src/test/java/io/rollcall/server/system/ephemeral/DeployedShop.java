@@ -35,11 +35,7 @@ final class DeployedShop implements AutoCloseable {
         });
         http.start();
         Instance instance = Instance.of(
-                        app,
-                        id,
-                        "localhost",
-                        "127.0.0.1",
-                        new Port(http.getAddress().getPort(), true));
+                app, id, "localhost", "127.0.0.1", new Port(http.getAddress().getPort(), true));
         key = instance.key();
         ClientSettings.Builder settings =
                 ClientSettings.builder().instance(instance).withoutLookUp();

@@ -3,6 +3,7 @@ package io.rollcall.server.system.ephemeral;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.Drained;
+import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.process.ClusterNetwork;
@@ -13,16 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletionStage;
-import io.rollcall.client.RegistryClient;
 
 /**
  * Stops instances of a service while callers use it. Each caller watches one of three nodes. The callers at other nodes
@@ -81,7 +81,9 @@ class RollingDeployTest {
     }
 
     private static void assertOverrideEverywhere(DeployedShop shop, InstanceStatus override) {
-        assertThat(nodes).extracting(node -> node.held(shop.key()).overriddenStatus()).containsOnly(override);
+        assertThat(nodes)
+                .extracting(node -> node.held(shop.key()).overriddenStatus())
+                .containsOnly(override);
     }
 
     @Test
@@ -138,7 +140,8 @@ class RollingDeployTest {
 
             shop.stopServing();
 
-            Eventually.asserted(() -> assertThat(callers.failures()).anyMatch(call -> call.startsWith(shop.key() + ":")));
+            Eventually.asserted(
+                    () -> assertThat(callers.failures()).anyMatch(call -> call.startsWith(shop.key() + ":")));
         }
     }
 

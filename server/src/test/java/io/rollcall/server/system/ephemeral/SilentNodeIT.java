@@ -11,10 +11,10 @@ import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.function.Consumer;
 
 /** Tests a suspended node and a killed one, with clients that have a long time-out. */
 @Tag("system")
@@ -60,9 +60,9 @@ class SilentNodeIT {
             assertThat(cluster.c.shows("dead")).isTrue();
             Eventually.asserted(() -> {
                 assertThat(cluster.b.get("/api/v1/protection").text())
-                    .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
+                        .contains("\"silentNodes\":[{\"node\":\"a\"", "{\"app\":\"FLEET\",\"id\":\"dead\"}");
                 assertThat(cluster.b.output())
-                    .contains("a has not answered since", "stay listed until", "DELETE /api/v1/protection");
+                        .contains("a has not answered since", "stay listed until", "DELETE /api/v1/protection");
             });
 
             awaitGone("dead", others);

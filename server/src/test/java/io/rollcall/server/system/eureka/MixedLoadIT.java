@@ -12,12 +12,12 @@ import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import java.util.Optional;
 
 /**
  * Two Spring Cloud Eureka servers and two Rollcall nodes with 33 renewals and ten changes a second. No live instance is

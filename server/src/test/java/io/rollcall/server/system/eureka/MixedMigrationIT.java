@@ -80,7 +80,13 @@ class MixedMigrationIT {
     }
 
     /** One step of the migration, with the checks after it. */
-    private record Step(MixedCluster cluster, Traffic crowd, Watch watch, Set<String> ids, SpringClient orders, SpringClient stock) {
+    private record Step(
+            MixedCluster cluster,
+            Traffic crowd,
+            Watch watch,
+            Set<String> ids,
+            SpringClient orders,
+            SpringClient stock) {
         void started(ServerProcess member) {
             member.start();
             MixedCluster.awaitComplete(member, ids);

@@ -8,6 +8,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.SecuredSetup;
+import io.rollcall.server.process.SpringEurekaServer;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.rollcall.server.process.SpringEurekaServer;
 
 /** A Spring Cloud Alibaba and a Spring Cloud Netflix application, in one namespace of a secured cluster. */
 @Tag("system")
@@ -73,7 +73,9 @@ class AlibabaAndNetflixIT {
             startAlibaba(alibabaClasses, setup, nacosAddresses, credentials);
             startNetflix(netflixClasses, cluster, setup, credentials);
             for (HttpTarget application : List.of(alibaba, netflix)) {
-                Eventually.until(() -> application.trySend("GET", "/name", "", Eventually.PATIENCE).isGood());
+                Eventually.until(() -> application
+                        .trySend("GET", "/name", "", Eventually.PATIENCE)
+                        .isGood());
             }
             Eventually.asserted(() -> assertThat(calls()).containsExactly("orders called cart", "cart called orders"));
             assertThat(cluster.a.instances()).as("the namespace public").contains(Set.of());
@@ -145,7 +147,7 @@ class AlibabaAndNetflixIT {
                 alibabaPort,
                 List.of(
                         "javax.net.ssl.trustStore=" + setup.folder().resolve("clients/trusted.p12"),
- "javax.net.ssl.trustStorePassword=rollcall",
+                        "javax.net.ssl.trustStorePassword=rollcall",
                         "nacos.remote.client.rpc.tls.enable=true",
                         "nacos.remote.client.rpc.tls.trustCollectionChainPath=file:" + setup.trusted(),
                         // On a busy machine, the first TLS handshake can outlast the client's time-out.

@@ -109,8 +109,6 @@ class NacosClientsIT {
         }
     }
 
-
-
     private void registersAndSubscribes(RealNacosClient client, String service) {
         client.call("subscribe", service);
         String longLease = "&metadata=preserved.heart.beat.timeout%3D600000,preserved.ip.delete.timeout%3D600000";

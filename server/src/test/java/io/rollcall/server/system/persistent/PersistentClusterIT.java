@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests three real nodes, each with its own directory. All nodes receive each acknowledged change, whichever node is
@@ -47,30 +47,31 @@ class PersistentClusterIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void all_nodes_list_each_entry_and_without_a_quorum_only_persistent_writes_are_refused() {
-            for (RollcallProcess node : cluster.nodes) {
-                LedgerEntry entry = new LedgerEntry("at-" + node, 1);
-                Eventually.asserted(() -> node.post("/eureka/apps/LEDGER?ephemeral=false", entry.json()).expect(204));
-                assertThat(LedgerEntry.shown(node)).as("the very next read").containsEntry(entry.id(), entry);
-                Eventually.until(
-                        "the others show it", () -> cluster.nodes.stream().allMatch(other -> other.shows(entry.id())));
-            }
-            Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
+        for (RollcallProcess node : cluster.nodes) {
+            LedgerEntry entry = new LedgerEntry("at-" + node, 1);
+            Eventually.asserted(() -> node.post("/eureka/apps/LEDGER?ephemeral=false", entry.json())
+                    .expect(204));
+            assertThat(LedgerEntry.shown(node)).as("the very next read").containsEntry(entry.id(), entry);
+            Eventually.until(
+                    "the others show it", () -> cluster.nodes.stream().allMatch(other -> other.shows(entry.id())));
+        }
+        Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
 
-            RollcallProcess last = cluster.awaitLeader();
+        RollcallProcess last = cluster.awaitLeader();
         try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
                 Watch watch = new Watch(List.of(last), traffic.ids())) {
-                    cluster.without(last).forEach(RollcallProcess::kill);
+            cluster.without(last).forEach(RollcallProcess::kill);
 
-                    for (int i = 0; i < 3; i++) {
-                        assertRefused(new LedgerEntry("lost", i).put(last));
-                        assertRefused(new LedgerEntry("at-a", 1).readConsistently(last));
-                        assertThat(LedgerEntry.shown(last)).isEqualTo(before);
-                        assertThat(last.isReady()).isTrue();
-                    }
-                    traffic.assertNoErrors(cluster::output);
-                    watch.awaitLooks(0, List.of(last));
-                    watch.assertNothingLost(cluster::output);
-                }
+            for (int i = 0; i < 3; i++) {
+                assertRefused(new LedgerEntry("lost", i).put(last));
+                assertRefused(new LedgerEntry("at-a", 1).readConsistently(last));
+                assertThat(LedgerEntry.shown(last)).isEqualTo(before);
+                assertThat(last.isReady()).isTrue();
+            }
+            traffic.assertNoErrors(cluster::output);
+            watch.awaitLooks(0, List.of(last));
+            watch.assertNothingLost(cluster::output);
+        }
     }
 
     private static void assertRefused(HttpAnswer answer) {
@@ -106,7 +107,9 @@ class PersistentClusterIT {
             try (Watch watch = Watch.ofEveryList(cluster.nodes, Set.of(STANDING))) {
                 cluster.start();
                 // Until the leader has committed again, all nodes can show the same older state.
-                Eventually.until(() -> new LedgerEntry(STANDING[0], 1).readConsistently(cluster.a).isGood());
+                Eventually.until(() -> new LedgerEntry(STANDING[0], 1)
+                        .readConsistently(cluster.a)
+                        .isGood());
                 writers.assertKept(cluster, STANDING);
                 watch.awaitLooks(0, cluster.nodes);
                 watch.assertNothingLost(cluster::output);

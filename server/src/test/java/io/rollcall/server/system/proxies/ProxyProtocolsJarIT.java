@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
@@ -17,7 +18,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.rollcall.server.process.traffic.LedgerEntry;
 
 /** What DNS and the catalog mean for the jar, the demo and a rollback. */
 @Tag("system")
@@ -37,8 +37,6 @@ class ProxyProtocolsJarIT {
                             "(META-INF/services|.*xbill)/.*(InetAddressResolver|NameServiceDescriptor).*"));
         }
     }
-
-
 
     @Test
     void the_dig_command_that_the_demo_prints_works() {

@@ -38,7 +38,8 @@ class NamespacesUpgradeIT {
             Eventually.asserted(
                     () -> register(cluster.a, "", "public-entry", false).expect(204));
             for (boolean ephemeral : new boolean[] {true, false}) {
-                Eventually.asserted(() -> register(cluster.a, "/ns/dev", "refused", ephemeral).expectProblem(503, "upgrade the node c"));
+                Eventually.asserted(() ->
+                        register(cluster.a, "/ns/dev", "refused", ephemeral).expectProblem(503, "upgrade the node c"));
             }
             awaitListed(cluster, "", "public-entry");
 

@@ -215,7 +215,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
             see("#instances tbody th", "o-1", "s-1");
 
             eventually(() -> {
-                assertThat(String.join(" ", texts("#instances tbody tr:has(button) th"))).isEqualTo(changeable);
+                assertThat(String.join(" ", texts("#instances tbody tr:has(button) th")))
+                        .isEqualTo(changeable);
                 assertThat(texts(".buttons button")).hasSize(changeable.isEmpty() ? 0 : 1);
             });
         }

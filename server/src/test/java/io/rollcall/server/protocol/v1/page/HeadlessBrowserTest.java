@@ -161,7 +161,9 @@ abstract class HeadlessBrowserTest {
     /** Clicks the first link or button with a text. */
     static void press(String text) {
         By control = By.xpath("(//a|//button)[normalize-space()='" + text + "']");
-        eventually(() -> assertThat(browser.executeScript(CLICK, browser.findElement(control))).as(text).isEqualTo(true));
+        eventually(() -> assertThat(browser.executeScript(CLICK, browser.findElement(control)))
+                .as(text)
+                .isEqualTo(true));
     }
 
     /** Replaces the content of a field. */

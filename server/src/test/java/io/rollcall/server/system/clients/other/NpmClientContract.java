@@ -35,8 +35,6 @@ abstract class NpmClientContract {
         NpmClient.install();
     }
 
-
-
     private String statusOf(String path) {
         return wire.json(path).at("/instance/status").asText();
     }
@@ -89,7 +87,9 @@ abstract class NpmClientContract {
             InstanceShapes.register(
                     wire, "SHOP", InstanceBody.up("SHOP", "a-later-one").with("hostName", "shop"));
 
-            Awaitility.await().atMost(Eventually.PATIENCE).during(Duration.ofSeconds(2))
+            Awaitility.await()
+                    .atMost(Eventually.PATIENCE)
+                    .during(Duration.ofSeconds(2))
                     .until(() -> client.instancesOf("SHOP").toString().equals("[a-later-one]"));
         }
     }

@@ -37,7 +37,8 @@ class OddInstancesSpringIT {
 
                 String db =
                         "{\"instance\":{\"hostName\":\"db.example\",\"ipAddr\":\"127.0.0.1\",\"port\":{\"$\":5432,\"@enabled\":\"true\"}}}";
-                Eventually.asserted(() -> server.putJson("/api/v1/instances/ORDERS-DB/db-1?ephemeral=false", db).expect(200));
+                Eventually.asserted(() -> server.putJson("/api/v1/instances/ORDERS-DB/db-1?ephemeral=false", db)
+                        .expect(200));
                 Eventually.until(
                         () -> !client.discovery().getInstances("orders-db").isEmpty());
             }

@@ -11,10 +11,10 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.AutoClose;
 
 /**
  * An unmodified Spring Cloud application that requests persistence with one property. Its entry survives a crash of the
@@ -38,7 +38,7 @@ class PersistentSpringClientIT {
         try (Wiretap tap = new Wiretap(server.port());
                 NetflixClient reader = NetflixClient.start(server.serviceUrl(), "READER", "reader-1")) {
             TestProcess killed = SpringClient.process(tap.serviceUrl(), "kept", PERSISTENT, SHORT_LEASE);
- try (killed) {
+            try (killed) {
                 Eventually.until(() -> tap.answered("PUT", PATH + "\\?.*", 200) >= 3);
                 assertThat(tap.answered("POST", "apps/KEPT", 204)).isPositive();
                 assertThat(mode()).isEqualTo("persistent");
@@ -64,7 +64,7 @@ class PersistentSpringClientIT {
             Eventually.until(() -> reader.statusOf("KEPT", "kept-1").equals("absent"));
             assertThat(tap.answered("PUT", PATH + "\\?.*", 404))
                     .as("only renewals before the first registration are refused")
-.isEqualTo(refusedAtFirst);
+                    .isEqualTo(refusedAtFirst);
         }
     }
 

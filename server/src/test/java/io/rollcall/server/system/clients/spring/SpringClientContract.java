@@ -73,7 +73,8 @@ abstract class SpringClientContract extends ClientContract {
             int registrations = answered("POST", "apps/LOST", 204);
 
             wire.delete("apps/LOST/lost-1").expect(200);
-            await().until(() -> answered("POST", "apps/LOST", 204) > registrations && wire.get("apps/LOST/lost-1").isGood());
+            await().until(() -> answered("POST", "apps/LOST", 204) > registrations
+                    && wire.get("apps/LOST/lost-1").isGood());
 
             // Without a value, the status is UNKNOWN until the application reports its own again.
             wire.put("apps/LOST/lost-1/status?value=OUT_OF_SERVICE");

@@ -6,17 +6,17 @@ import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.system.clients.InstanceShapes;
 import io.rollcall.testkit.Eventually;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.function.Predicate;
 
 /** The Spring settings of docs/eureka-clients.md do what that page says. */
 @Tag("system")
@@ -35,20 +35,19 @@ class SpringSettingsIT {
 
     @ParameterizedTest
     @CsvSource({"false,rest-template-timeout", "true,restclient.timeout"})
-    void an_application_with_short_time_outs_leaves_a_node_that_hangs(boolean restClient, String timeouts)
-            {
+    void an_application_with_short_time_outs_leaves_a_node_that_hangs(boolean restClient, String timeouts) {
         String app = "moves-" + restClient;
         Predicate<RollcallProcess> lists = node -> node.shows(app + "-1");
-        try (
-                SpringClient application = SpringClient.withDefaults(
-                        one.serviceUrl() + "," + other.serviceUrl(),
-                        app, List.of(
-                                "eureka.instance.lease-renewal-interval-in-seconds=6",
-                                "eureka.client.registry-fetch-interval-seconds=6",
-                                "eureka.client.restclient.enabled=" + restClient,
-                                "eureka.client." + timeouts + ".connect-timeout=2000",
-                                "eureka.client." + timeouts + ".connect-request-timeout=2000",
-                                "eureka.client." + timeouts + ".socket-timeout=2000"))) {
+        try (SpringClient application = SpringClient.withDefaults(
+                one.serviceUrl() + "," + other.serviceUrl(),
+                app,
+                List.of(
+                        "eureka.instance.lease-renewal-interval-in-seconds=6",
+                        "eureka.client.registry-fetch-interval-seconds=6",
+                        "eureka.client.restclient.enabled=" + restClient,
+                        "eureka.client." + timeouts + ".connect-timeout=2000",
+                        "eureka.client." + timeouts + ".connect-request-timeout=2000",
+                        "eureka.client." + timeouts + ".socket-timeout=2000"))) {
             // The nodes do not know each other. The application registers again where it renews now.
             Eventually.until(() -> lists.test(one) || lists.test(other));
             Stream.of(one, other).forEach(node -> node.eureka().delete("apps/" + app + "/" + app + "-1"));
