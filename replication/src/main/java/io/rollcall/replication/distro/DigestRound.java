@@ -12,16 +12,10 @@ import io.rollcall.replication.wire.PeerRequest;
  * first step only if the previous round with the same peer found a difference too.
  *
  * <p>A state machine without clock or I/O: it receives each answer and returns the next step.
+ *
+ * @param drillsDown whether to examine a difference
  */
-public final class DigestRound {
-    private final DistroProtocol mine;
-    private final boolean drillsDown;
-
-    /** @param drillsDown whether to examine a difference */
-    public DigestRound(DistroProtocol mine, boolean drillsDown) {
-        this.mine = mine;
-        this.drillsDown = drillsDown;
-    }
+public record DigestRound(DistroProtocol mine, boolean drillsDown) {
 
     /** The next step of the round. */
     public sealed interface Step {

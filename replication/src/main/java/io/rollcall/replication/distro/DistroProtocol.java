@@ -5,8 +5,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.ReplicaLock;
-import io.rollcall.replication.replica.cluster.PeerStreams;
-import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.Collection;
@@ -14,18 +13,15 @@ import java.util.Collection;
 /** This node's side of pulls and digest rounds. Any thread may call any method; each takes the replica's lock. */
 public final class DistroProtocol {
     private final ReplicaLock lock;
-    private final ReplicaState state;
-    private final PeerStreams streams;
+    private final ReplicaParts parts;
     private final PullSource pulls;
     private final Reconciler reconciler;
 
     public DistroProtocol(Replica replica) {
-        Replica.Parts parts = replica.parts();
-        lock = parts.lock();
-        state = parts.state();
-        streams = parts.streams();
-        pulls = new PullSource(state, parts.silentHomes(), parts.coverage(), parts.identity(), replica.shortfall());
-        reconciler = new Reconciler(state, parts.coverage(), parts.merger(), streams);
+        parts = replica.parts();
+        lock = parts.lock;
+        pulls = new PullSource(parts.state, parts.silentHomes, parts.coverage, parts.identity, replica.shortfall());
+        reconciler = new Reconciler(parts.state, parts.coverage, parts.merger, parts.streams);
     }
 
     /** Returns one part, of about {@code bytes} bytes, of the records that a peer lacks. */
@@ -40,7 +36,7 @@ public final class DistroProtocol {
 
     /** Adopts the peer's digest key if it is the smaller one, so that all nodes end up with the same key. */
     public void agreeOn(DigestKey theirs) {
-        lock.run(() -> state.agreeOnDigestKey(theirs));
+        lock.run(() -> parts.state.agreeOnDigestKey(theirs));
     }
 
     public PeerRequest.Buckets buckets() {
@@ -63,6 +59,6 @@ public final class DistroProtocol {
     }
 
     public void merge(Collection<RegistryRecord> records) {
-        lock.run(() -> streams.merge(records));
+        lock.run(() -> parts.streams.merge(records));
     }
 }

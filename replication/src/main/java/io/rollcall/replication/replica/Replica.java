@@ -5,52 +5,23 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.lease.ActiveClock;
-import io.rollcall.replication.lease.CutLeases;
-import io.rollcall.replication.lease.Evictor;
-import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.lease.Protection;
-import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.DigestKey;
-import io.rollcall.replication.record.DigestTable;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.record.RecordTable;
-import io.rollcall.replication.replica.cluster.ClusterStatus;
-import io.rollcall.replication.replica.cluster.Coverage;
 import io.rollcall.replication.replica.cluster.KnownNode;
-import io.rollcall.replication.replica.cluster.NodeIdentity;
-import io.rollcall.replication.replica.cluster.PeerStreams;
-import io.rollcall.replication.replica.cluster.RecordMerger;
-import io.rollcall.replication.replica.preservation.HeldInstances;
-import io.rollcall.replication.replica.preservation.ReplacementClaims;
-import io.rollcall.replication.replica.preservation.SelfPreservation;
 import io.rollcall.replication.replica.request.ClientChange;
-import io.rollcall.replication.replica.request.ClientChangeNotifier;
-import io.rollcall.replication.replica.request.ClientOperations;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
-import io.rollcall.replication.replica.request.IgnoredAddresses;
-import io.rollcall.replication.replica.request.Notes;
-import io.rollcall.replication.replica.request.Renewals;
 import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.request.TakeoverRules;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
-import io.rollcall.replication.replica.state.HomeCounts;
 import io.rollcall.replication.replica.state.InstanceEventListener;
-import io.rollcall.replication.replica.state.InstanceEvents;
-import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.PersistentKeys;
-import io.rollcall.replication.replica.state.RecordExpiry;
-import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
-import io.rollcall.replication.replica.state.SilentHomes;
-import io.rollcall.replication.replica.state.VisibilityScan;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -67,39 +38,17 @@ import org.jspecify.annotations.Nullable;
  * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the
  * {@code PeerReplicator} does.
  *
- * <p>This class is a facade that wires the parts and guards them by one lock. The lock determines the order of this
- * node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home, and
- * reads of listed instances, take no lock. Any thread may call any method.
+ * <p>This class is the facade of the {@link ReplicaParts}, and guards them by one lock. The lock determines the order of
+ * this node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home,
+ * and reads of listed instances, take no lock. Any thread may call any method.
  */
 public final class Replica {
-    /** A longer time between two ticks means that the process was paused. */
-    private static final Duration LONGEST_TICK = Duration.ofMillis(1_500);
-
-    private final ReplicaLock lock = new ReplicaLock();
-    private final ReplicationCounters counters = new ReplicationCounters();
-    private final InstanceEvents events = new InstanceEvents();
-    private final ActiveClock clock;
-    private final RecordTable table;
-    private final LiveInstances live;
-    private final VisibilityScan visibility;
-    private final RecordExpiry expiry;
-    private final RecordWriter writer;
-    private final NodeIdentity identity;
-    private final ClusterStatus cluster;
-    private final ClientChangeNotifier notifier = new ClientChangeNotifier();
-    private final TakeoverRules forwarding;
-    private final Renewals renewals;
-    private final ClientOperations clients;
-    private final Notes notes;
-    private final EurekaReconciliation eureka;
+    private final ReplicaParts parts;
+    private final ReplicaLock lock;
+    private final ReplicaState state;
     private final LeaseReport leaseReport;
     private final LockedReplica snapshot;
     private final ReplicationProtocol protocol;
-    private final SelfPreservation preservation;
-    private final Coverage coverage;
-    private final Shortfall shortfall;
-    private final Parts parts;
-    private volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
 
     /** Who causes the present changes. Guarded by the lock. */
     private Supplier<String> author = author(RequestOrigin.CLIENT);
@@ -128,51 +77,17 @@ public final class Replica {
             DigestKey digestKey,
             ChangeListener listener,
             PersistentKeys persistent) {
-        clock = new ActiveClock(nanos, LONGEST_TICK);
-        live = new LiveInstances(listener);
-        HomeCounts homes = new HomeCounts();
-        DigestTable digest = new DigestTable(digestKey);
-        table = new RecordTable(self, digest, homes, Notes.observer(live, persistent), events);
-        LeaseBook leases = new LeaseBook(settings.longestLease(), settings.eurekaDoubleLease());
-        ReplicaState state = new ReplicaState(
-                settings, clock, wall, counters, persistent, table, digest, homes, live, leases, new Vouches(), events);
-
-        SilentHomes silentHomes = new SilentHomes(state);
-        visibility = new VisibilityScan(state, silentHomes);
-        expiry = new RecordExpiry(state);
-        InstancePublisher publisher =
-                new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
-        writer = new RecordWriter(state, publisher);
+        parts = new ReplicaParts(self, settings, wall, nanos, digestKey, listener, persistent);
+        lock = parts.lock;
+        state = parts.state;
         leaseReport = new LeaseReport(state);
-
-        // Other nodes
-        shortfall = new Shortfall(table, () -> admission);
-        coverage = new Coverage(state, writer);
-        identity = new NodeIdentity(state, publisher, writer, coverage);
-        cluster = new ClusterStatus(state, silentHomes, coverage, identity);
-        RecordMerger merger = new RecordMerger(state, publisher, writer, coverage, identity);
-        forwarding = new TakeoverRules(state, publisher, writer, silentHomes, cluster, identity, merger);
-        snapshot = new LockedReplica(state, coverage);
-        Evictor evictor = new Evictor(leases, settings.selfPreservation(), forwarding::isClientWaiting);
-        ReplacementClaims claims = new ReplacementClaims(state, cluster);
-        HeldInstances held = new HeldInstances(state, writer, evictor, claims);
-        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
-        PeerStreams streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
-        parts = new Parts(lock, state, silentHomes, coverage, identity, merger, streams);
-        protocol = new ReplicationProtocol(
-                lock, table, writer, identity, cluster, silentHomes, preservation, claims, forwarding, streams);
-
-        // Requests of clients
-        renewals = new Renewals(state, writer, identity, forwarding, notifier);
-        clients = new ClientOperations(
-                state, publisher, writer, identity, cluster, renewals, notifier, new IgnoredAddresses(state));
-        notes = new Notes(state, publisher, writer, identity);
-        eureka = new EurekaReconciliation(state, writer, identity, clients);
+        snapshot = new LockedReplica(state, parts.coverage);
+        protocol = new ReplicationProtocol(parts);
     }
 
     /** Sets the limits for all later changes. */
     public void limitBy(GrowthLimits limits) {
-        admission = limits;
+        parts.admission = limits;
     }
 
     // Requests of clients
@@ -212,12 +127,12 @@ public final class Replica {
 
     /** Encodes an instance without the lock, and returns the rest of {@link #register} for {@link #onBehalfOf}. */
     public Supplier<RequestOutcome> prepareRegistration(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, admission, false);
+        return prepare(incoming, origin, parts.admission, false);
     }
 
     /** The same for a registration that may move its instance between UP and OUT_OF_SERVICE. */
     public Supplier<RequestOutcome> prepareRegistrationWithStatus(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, admission, true);
+        return prepare(incoming, origin, parts.admission, true);
     }
 
     /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
@@ -230,7 +145,7 @@ public final class Replica {
             RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits, boolean setsStatus) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return () -> process(() -> clients.register(arriving, incoming, origin, limits, setsStatus));
+        return () -> process(() -> parts.clients.register(arriving, incoming, origin, limits, setsStatus));
     }
 
     /**
@@ -255,10 +170,10 @@ public final class Replica {
             @Nullable InstanceStatus claimed,
             RequestOrigin origin,
             Supplier<String> name) {
-        RequestOutcome atHome = renewals.tryRenewAtHome(key, dirty, origin);
+        RequestOutcome atHome = parts.renewals.tryRenewAtHome(key, dirty, origin);
         return atHome != null
                 ? atHome
-                : onBehalfOf(name, () -> process(() -> renewals.renew(key, dirty, claimed, origin)));
+                : onBehalfOf(name, () -> process(() -> parts.renewals.renew(key, dirty, claimed, origin)));
     }
 
     /**
@@ -267,7 +182,7 @@ public final class Replica {
      * well.
      */
     public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
-        return process(() -> clients.cancel(key, origin));
+        return process(() -> parts.clients.cancel(key, origin));
     }
 
     /**
@@ -275,23 +190,23 @@ public final class Replica {
      * lastDirtyTimestamp. If a Eureka peer sends an older one, a DOWN that the instance has reported since stays.
      */
     public RequestOutcome setStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return process(() -> clients.setStatus(key, value, dirty, origin));
+        return process(() -> parts.clients.setStatus(key, value, dirty, origin));
     }
 
     /** Removes an operator's override. After UNKNOWN as new status, the instance must register again. */
     public RequestOutcome clearStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return process(() -> clients.clearStatus(key, value, dirty, origin));
+        return process(() -> parts.clients.clearStatus(key, value, dirty, origin));
     }
 
     /** Adds metadata to an instance. It stays until the instance registers with other metadata. Throws as {@link #register} does. */
     public RequestOutcome putMetadata(InstanceKey key, Map<String, String> pairs, RequestOrigin origin) {
-        return process(() -> clients.putMetadata(key, pairs, origin, admission));
+        return process(() -> parts.clients.putMetadata(key, pairs, origin, parts.admission));
     }
 
     /** Processes a request unless this node is fenced. */
     private RequestOutcome process(Supplier<RequestOutcome> request) {
         return lock.call(() -> {
-            String reason = identity.fenced();
+            String reason = parts.identity.fenced();
             return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
         });
     }
@@ -301,12 +216,12 @@ public final class Replica {
      * operation returns, and for renewals on any thread. It must return quickly.
      */
     public void onClientChange(@Nullable Consumer<ClientChange> listener) {
-        notifier.setListener(listener);
+        parts.notifier.setListener(listener);
     }
 
     /** Sets the listener for what happens to single instances, whoever causes it. */
     public void onInstanceEvent(InstanceEventListener listener) {
-        lock.run(() -> events.setListener(listener));
+        lock.run(() -> state.events().setListener(listener));
     }
 
     // Keys with a persistent entry
@@ -317,7 +232,7 @@ public final class Replica {
      * notified. Returns whether there was an instance and this node takes writes.
      */
     public boolean supersede(InstanceKey key) {
-        return lock.call(() -> notes.supersede(key));
+        return lock.call(() -> parts.notes.supersede(key));
     }
 
     /**
@@ -325,19 +240,19 @@ public final class Replica {
      * an override. Nothing is written if the key is not persistent; an operator's override stays.
      */
     public void note(InstanceKey key, @Nullable InstanceStatus status) {
-        lock.run(() -> notes.note(key, status));
+        lock.run(() -> parts.notes.note(key, status));
     }
 
     /** Returns the note of a persistent key, or the override of any other key; null if there is none. Takes no lock. */
     public @Nullable InstanceStatus noted(InstanceKey key) {
-        return table.overrideStatus(key);
+        return state.table().overrideStatus(key);
     }
 
     // Instances of Eureka servers
 
     /** Adopts a Eureka server's copy of an instance that is live here, if it is newer, and returns whether it was. */
     public boolean adoptNewer(RegisteredInstance theirs) {
-        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> eureka.adoptNewer(theirs, admission));
+        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> parts.eureka.adoptNewer(theirs, parts.admission));
     }
 
     /**
@@ -345,7 +260,7 @@ public final class Replica {
      * only newer content counts. Persistent keys are ignored.
      */
     public EurekaReconciliation.Result compare(RegisteredInstance theirs) {
-        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> eureka.compare(theirs));
+        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> parts.eureka.compare(theirs));
     }
 
     // Time
@@ -353,9 +268,9 @@ public final class Replica {
     /** Does what is due; call it several times a second. Returns how long the process was paused since, or zero. */
     public Duration tick() {
         return lock.call(() -> {
-            Duration paused = clock.tick();
+            Duration paused = state.clock().tick();
             // After a pause, the renewals that have been waiting are processed first.
-            if (paused.isZero() && identity.fenced() == null) {
+            if (paused.isZero() && parts.identity.fenced() == null) {
                 removeExpired();
             }
             return paused;
@@ -363,78 +278,68 @@ public final class Replica {
     }
 
     private void removeExpired() {
-        preservation.evict();
-        visibility.tick();
-        preservation.removeOrphans();
-        expiry.takeLeftOverrides().forEach(writer::withdrawOverride);
-        expiry.collectTombstones(admission.longTombstoneBytes());
-        coverage.tick();
-        forwarding.tick();
-        cluster.tick();
-        identity.tick();
+        parts.preservation.evict();
+        parts.visibility.tick();
+        parts.preservation.removeOrphans();
+        parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
+        parts.expiry.collectTombstones(parts.admission.longTombstoneBytes());
+        parts.coverage.tick();
+        parts.forwarding.tick();
+        parts.cluster.tick();
+        parts.identity.tick();
     }
 
     /** Releases everything that self-preservation holds; the next tick removes or hides it. */
     public void releaseProtection() {
-        lock.run(() -> preservation.release());
+        lock.run(() -> parts.preservation.release());
     }
 
     /** Releases the expired leases that self-preservation holds in one namespace. */
     public void releaseProtection(Namespace namespace) {
-        lock.run(() -> preservation.release(namespace));
+        lock.run(() -> parts.preservation.release(namespace));
     }
 
     /** Releases the instances of all silent nodes, in every namespace. */
     public void releaseSilentHomes() {
-        lock.run(preservation::releaseSilentHomes);
+        lock.run(parts.preservation::releaseSilentHomes);
     }
 
     /** The part of {@link #protection()} that concerns one namespace. Takes no lock. */
     public Protection protection(Namespace namespace) {
-        return preservation.report(namespace);
+        return parts.preservation.report(namespace);
     }
 
     /** The instances that stay listed although their leases have expired. Takes no lock. */
     public Protection protection() {
-        return preservation.report();
+        return parts.preservation.report();
     }
 
     // Reads
 
     /** Returns the instance as this node lists it, or null. Takes no lock. */
     public @Nullable LiveInstance get(InstanceKey key) {
-        return live.listed(key);
+        return state.live().listed(key);
     }
 
     /** Whether there is a live instance of this key, listed or hidden. Takes no lock. */
     public boolean has(InstanceKey key) {
-        return table.live(key) != null;
+        return state.table().live(key) != null;
     }
 
     public int size() {
-        return live.allListed().size();
+        return state.live().allListed().size();
     }
 
     /** The estimated heap of all instances, overrides and tombstones. Takes no lock. */
     public long bytes() {
-        return table.bytes() + expiry.bytes();
+        return state.table().bytes() + parts.expiry.bytes();
     }
 
     public ReplicationProtocol protocol() {
         return protocol;
     }
 
-    /** The parts on which pulls and digest rounds work, under {@code lock}. Only for this module. */
-    public record Parts(
-            ReplicaLock lock,
-            ReplicaState state,
-            SilentHomes silentHomes,
-            Coverage coverage,
-            NodeIdentity identity,
-            RecordMerger merger,
-            PeerStreams streams) {}
-
-    public Parts parts() {
+    public ReplicaParts parts() {
         return parts;
     }
 
@@ -443,7 +348,7 @@ public final class Replica {
     }
 
     public NodeId self() {
-        return table.self();
+        return state.table().self();
     }
 
     /** Runs {@code reader} under the lock, so that nothing changes meanwhile. It must return quickly. */
@@ -452,33 +357,33 @@ public final class Replica {
     }
 
     public ReplicationCounters counters() {
-        return counters;
+        return state.counters();
     }
 
     /** Returns every known node as this one sees it, without former incarnations. */
     public List<KnownNode> nodes() {
-        return lock.call(() -> cluster.nodes(preservation.homes()));
+        return lock.call(() -> parts.cluster.nodes(parts.preservation.homes()));
     }
 
     // State of this node in the cluster
 
     /** The records of peers that this node lacks because its heap is too small. */
     public Shortfall shortfall() {
-        return shortfall;
+        return parts.shortfall;
     }
 
     /** Whether this node has completed its first sync, or needs none. */
     public boolean isSynced() {
-        return identity.isSynced();
+        return parts.identity.isSynced();
     }
 
     /** Records that the first sync begins, or that it has ended. */
     public void synced(boolean ended) {
-        lock.run(() -> identity.setSynced(ended));
+        lock.run(() -> parts.identity.setSynced(ended));
     }
 
     /** Returns why this node takes no writes: another process has its name. Empty if it does. */
     public Optional<String> fenced() {
-        return Optional.ofNullable(identity.fenced());
+        return Optional.ofNullable(parts.identity.fenced());
     }
 }

@@ -6,15 +6,9 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
-import io.rollcall.replication.replica.cluster.ClusterStatus;
-import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.cluster.PeerStreams;
-import io.rollcall.replication.replica.preservation.ReplacementClaims;
-import io.rollcall.replication.replica.preservation.SelfPreservation;
-import io.rollcall.replication.replica.request.TakeoverRules;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.SilentHomes;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -31,36 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicationProtocol {
     private final ReplicaLock lock;
     private final RecordTable table;
-    private final RecordWriter writer;
-    private final NodeIdentity identity;
-    private final ClusterStatus cluster;
-    private final SilentHomes silentHomes;
-    private final SelfPreservation preservation;
-    private final ReplacementClaims claims;
-    private final TakeoverRules forwarding;
-    private final PeerStreams streams;
+    private final ReplicaParts parts;
 
-    ReplicationProtocol(
-            ReplicaLock lock,
-            RecordTable table,
-            RecordWriter writer,
-            NodeIdentity identity,
-            ClusterStatus cluster,
-            SilentHomes silentHomes,
-            SelfPreservation preservation,
-            ReplacementClaims claims,
-            TakeoverRules forwarding,
-            PeerStreams streams) {
-        this.lock = lock;
-        this.table = table;
-        this.writer = writer;
-        this.identity = identity;
-        this.cluster = cluster;
-        this.silentHomes = silentHomes;
-        this.preservation = preservation;
-        this.claims = claims;
-        this.forwarding = forwarding;
-        this.streams = streams;
+    ReplicationProtocol(ReplicaParts parts) {
+        this.lock = parts.lock;
+        this.table = parts.state.table();
+        this.parts = parts;
     }
 
     /** The sequence number of this node's last write, 0 if there is none yet. */
@@ -79,62 +49,62 @@ public final class ReplicationProtocol {
 
     /** Sets the listener for own writes, called in order before the operation returns. It must return quickly. */
     public void onWrite(Consumer<RecordWriter.OwnWrite> listener) {
-        lock.run(() -> writer.onWrite(listener));
+        lock.run(() -> parts.writer.onWrite(listener));
     }
 
     /** Sets the receiver of records that were renewed here but have another home. It must return quickly. */
     public void onForward(Consumer<InstanceRecord> forwarder) {
-        lock.run(() -> forwarding.onForward(forwarder));
+        lock.run(() -> parts.forwarding.onForward(forwarder));
     }
 
     /** Becomes the home of an instance that renews here. That write replicates its full registration. */
     public void takeOver(InstanceKey key, ReplicationCounter why) {
-        lock.run(() -> forwarding.takeOver(key, why));
+        lock.run(() -> parts.forwarding.takeOver(key, why));
     }
 
     /** Merges the home's newer copy of an instance, and then takes the instance over. */
     public void pullBack(InstanceKey key, InstanceRecord newer) {
-        lock.run(() -> forwarding.pullBack(key, newer));
+        lock.run(() -> parts.forwarding.pullBack(key, newer));
     }
 
     /** Renews the instances that a peer forwards because this node is their home. */
     public PeerAnswer.Forwarded forwarded(NodeId sender, PeerRequest.Forward forward) {
-        return lock.call(() -> forwarding.renew(sender, forward));
+        return lock.call(() -> parts.forwarding.renew(sender, forward));
     }
 
     /** Sets the receiver of claims for another home. It must return quickly, and end each with {@link #claimsEnded}. */
     public void onClaims(BiConsumer<NodeId, PeerRequest.Claims> sender) {
-        lock.run(() -> claims.onClaims(sender));
+        lock.run(() -> parts.claims.onClaims(sender));
     }
 
     /** Processes the answer of a home to claims of this node. Null for no answer. */
     public void claimsEnded(NodeId home, PeerRequest.Claims asked, PeerAnswer.@Nullable Verdicts answer) {
-        lock.run(() -> claims.ended(home, asked, answer));
+        lock.run(() -> parts.claims.ended(home, asked, answer));
     }
 
     /** Decides which instances of this node count as replacements of those that a peer holds. */
     public PeerAnswer.Verdicts claimed(NodeId sender, PeerRequest.Claims asked) {
-        return lock.call(() -> claims.judge(sender, asked));
+        return lock.call(() -> parts.claims.judge(sender, asked));
     }
 
     /** Counts another round of summaries, in which each peer receives {@link #summary()}. */
     public void countBeat() {
-        lock.run(() -> identity.countBeat());
+        lock.run(() -> parts.identity.countBeat());
     }
 
     /** Returns this node's progress with every writer. */
     public OutboxItem.Summary summary() {
-        return lock.call(() -> cluster.summary(preservation.homes()));
+        return lock.call(() -> parts.cluster.summary(parts.preservation.homes()));
     }
 
     /** Merges a batch from a peer's outbox. */
     public PeerStreams.Received receive(NodeId sender, PeerRequest.Batch batch) {
-        return lock.call(() -> streams.receive(sender, batch));
+        return lock.call(() -> parts.streams.receive(sender, batch));
     }
 
     /** Returns the writes of {@code progress} that this node has not merged. */
     public Vector lacking(Vector progress) {
-        return lock.call(() -> streams.lacking(progress));
+        return lock.call(() -> parts.streams.lacking(progress));
     }
 
     /**
@@ -144,34 +114,34 @@ public final class ReplicationProtocol {
      * @param last whether all other parts were merged before
      */
     public void adopt(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
-        lock.run(() -> streams.merge(part, from, start, last));
+        lock.run(() -> parts.streams.merge(part, from, start, last));
     }
 
     public void abandonPull() {
-        lock.run(() -> streams.abandonPull());
+        lock.run(() -> parts.streams.abandonPull());
     }
 
     /** Records that a node that had answered neither answers nor refuses connections. Its clients wait as well. */
     public void silenced(NodeId home) {
-        lock.run(() -> silentHomes.unresponsive(home));
+        lock.run(() -> parts.silentHomes.unresponsive(home));
     }
 
     /** Records that a node that had answered refuses connections. Its clients notice at once that it has ended. */
     public void refused(NodeId home) {
-        lock.run(() -> silentHomes.refused(home));
+        lock.run(() -> parts.silentHomes.refused(home));
     }
 
     /** Returns the latest known incarnation of a node's name, 0 if none. */
     public long newestLife(String name) {
-        return lock.call(() -> cluster.newestIncarnation(name));
+        return lock.call(() -> parts.cluster.newestIncarnation(name));
     }
 
     /** Processes a peer's report of a later incarnation of this node's name. */
     public void namesake(long incarnation) {
-        lock.run(() -> identity.namesakeReported(new NodeId(table.self().name(), incarnation), 0));
+        lock.run(() -> parts.identity.namesakeReported(new NodeId(table.self().name(), incarnation), 0));
     }
 
     public void merge(Collection<RegistryRecord> records) {
-        lock.run(() -> streams.merge(records));
+        lock.run(() -> parts.streams.merge(records));
     }
 }

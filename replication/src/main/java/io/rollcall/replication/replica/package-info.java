@@ -1,4 +1,4 @@
-/** One node's copy of the ephemeral entries. {@code Replica} wires the parts below, and guards them by one lock. */
+/** One node's copy of the ephemeral entries. {@code Replica} guards the parts below by one lock. */
 @NullMarked
 package io.rollcall.replication.replica;
 

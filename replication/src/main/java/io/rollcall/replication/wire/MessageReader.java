@@ -122,7 +122,7 @@ final class MessageReader implements Closeable {
             }
             try {
                 values.add(element.read(this));
-            } catch (UnreadableStatementException unreadable) {
+            } catch (RecordLayout.UnreadableStatementException unreadable) {
                 end("record");
                 log.warn(
                         "this node does not list an instance that it cannot read; cancel it, or register it with less metadata: {}",

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the fields of a message in one of two forms. Nodes exchange Smile, where the position identifies a field. For
- * display, the fields are written as JSON with names; no node reads it. The first argument of most methods is that name.
- * Elements of a list have none.
+ * display, the fields of an answer are written as JSON with names; no node reads it. The first argument of most methods
+ * is that name. Elements of a list have none.
  */
 final class MessageWriter implements Closeable {
     /** Short texts that repeat, such as application names, are written once. Binary data is written unchanged. */
@@ -173,9 +173,7 @@ final class MessageWriter implements Closeable {
     }
 
     MessageWriter recordName(RecordName name) throws IOException {
-        return display
-                ? text("name", name.of() + " " + name.key())
-                : key("key", name.key()).flag("override", name.of() == RecordName.Of.OVERRIDE);
+        return key("key", name.key()).flag("override", name.of() == RecordName.Of.OVERRIDE);
     }
 
     MessageWriter version(Version version) throws IOException {
@@ -252,9 +250,7 @@ final class MessageWriter implements Closeable {
 
     /** Encodes each sum in eight bytes. Hashes use all 64 bits, so numbers of variable length would be longer. */
     MessageWriter sums(List<Long> sums) throws IOException {
-        if (display) {
-            return list("sums", sums, (sum, list) -> list.hash("sum", sum));
-        }
+
         ByteBuffer bytes = ByteBuffer.allocate(sums.size() * Long.BYTES);
         sums.forEach(bytes::putLong);
         out.writeBinary(bytes.array());

@@ -116,26 +116,16 @@ public final class PeerCodec {
         return Excerpt.of(String.valueOf(broken.getMessage()), 200);
     }
 
-    /** Converts an encoded request to JSON with named fields, for display. */
-    public static String requestAsJson(PeerRequest.Kind kind, byte[] bytes) throws MalformedMessageException {
-        FromPeer<PeerRequest> from = decodeRequest(kind, bytes);
-        return json(
-                out -> from.message().write(out.node("sender", from.sender()).text("request", kind.name())));
-    }
-
     /** Converts an encoded answer to a request of that kind to JSON with named fields, for display. */
     public static String answerAsJson(PeerRequest.Kind kind, byte[] bytes) throws MalformedMessageException {
         FromPeer<PeerAnswer> from = decodeAnswer(kind, bytes);
-        return json(out -> from.message()
-                .write(out.node("sender", from.sender())
-                        .number("newestOfReceiver", from.newestOfReceiver())
-                        .text("answer", from.message().getClass().getSimpleName())));
-    }
 
-    private static String json(MessageWriter.Fields fields) {
         StringWriter text = new StringWriter();
         try (MessageWriter out = MessageWriter.json(text)) {
-            out.object(fields);
+            out.object(fields -> from.message()
+                    .write(fields.node("sender", from.sender())
+                            .number("newestOfReceiver", from.newestOfReceiver())
+                            .text("answer", from.message().getClass().getSimpleName())));
         } catch (IOException impossible) {
             throw new UncheckedIOException("writing to memory failed", impossible);
         }

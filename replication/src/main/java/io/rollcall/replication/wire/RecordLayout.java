@@ -4,8 +4,10 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
@@ -85,5 +87,17 @@ final class RecordLayout {
             throw new IllegalArgumentException("the statement has another hash than its version says");
         }
         return encoded;
+    }
+
+    /**
+     * The statement of one record is invalid or too large, and the message around it is intact. All fields of the record
+     * have been read.
+     */
+    static final class UnreadableStatementException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnreadableStatementException(InstanceKey key, NodeId writer, String why) {
+            super(key + ", written by " + writer.name() + ": " + Excerpt.of(why, 200));
+        }
     }
 }

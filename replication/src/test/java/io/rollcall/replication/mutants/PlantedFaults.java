@@ -187,7 +187,7 @@ final class PlantedFaults {
                         "orphans-stay",
                         "the instances of a dead home are never removed",
                         "Replica.java",
-                        "preservation.removeOrphans();",
+                        "parts.preservation.removeOrphans();",
                         ""),
                 Mutant.of(
                         "note-grows-old",
@@ -334,7 +334,7 @@ final class PlantedFaults {
                                 "forwarder.accept(record);",
                                 "")
                         .without(EVICTIONS_REFUTED),
-                Mutant.of("never-evicted", "a home ends no lease", "Replica.java", "preservation.evict();", ""),
+                Mutant.of("never-evicted", "a home ends no lease", "Replica.java", "parts.preservation.evict();", ""),
                 Mutant.of(
                                 "never-hidden",
                                 "an instance without a vouch stays listed",
@@ -392,7 +392,7 @@ final class PlantedFaults {
                 Mutant.of(
                         "pause-not-compensated",
                         "a node that stood still evicts on waking",
-                        "Replica.java",
+                        "ReplicaParts.java",
                         "LONGEST_TICK = Duration.ofMillis(1_500);",
                         "LONGEST_TICK = Duration.ofDays(1);"),
                 Mutant.of(

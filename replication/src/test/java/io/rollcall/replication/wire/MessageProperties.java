@@ -16,7 +16,6 @@ final class MessageProperties {
         try {
             byte[] again = PeerCodec.encode(read.sender(), read.message());
             require(PeerCodec.decodeRequest(kind, again).equals(read), read);
-            require(!PeerCodec.requestAsJson(kind, again).isEmpty(), read);
         } catch (MalformedMessageException refused) {
             throw new IllegalStateException("refused what was read before: " + read, refused);
         }

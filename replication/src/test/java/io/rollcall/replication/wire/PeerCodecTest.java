@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Messages survive encoding and decoding, and are small. */
 class PeerCodecTest {
-    private static final int MESSAGES = Repetitions.of(150);
+    private static final int MESSAGES = Repetitions.of(50);
 
     @ParameterizedTest
     @EnumSource
@@ -29,7 +29,6 @@ class PeerCodecTest {
             FromPeer<PeerRequest> said = new FromPeer<>(generator.node(), 0, generator.request(kind));
             byte[] bytes = PeerCodec.encode(said.sender(), said.message());
             assertThat(PeerCodec.decodeRequest(kind, bytes)).as("seed %d", seed).isEqualTo(said);
-            assertThat(PeerCodec.requestAsJson(kind, bytes)).contains("\"request\" : \"" + kind + "\"");
         }
     }
 

@@ -38,7 +38,7 @@ public record ClientOperations(
         NodeIdentity identity,
         ClusterStatus cluster,
         Renewals renewals,
-        ClientChangeNotifier notifier,
+        ClientChange.Notifier notifier,
         IgnoredAddresses ignoredAddresses) {
     /** With {@code setsStatus}, the new status counts even where {@link StatusRules} would keep the old one. */
     public RequestOutcome register(

@@ -20,7 +20,7 @@ public record Renewals(
         RecordWriter writer,
         NodeIdentity identity,
         TakeoverRules forwarding,
-        ClientChangeNotifier notifier) {
+        ClientChange.Notifier notifier) {
     private static final RequestOutcome.NotReady SYNCING =
             new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
 

@@ -10,11 +10,11 @@ final class BrokenMemory {
 
     /** Removes a live record whose home is another node; returns whether there was one. */
     static boolean lose(Replica replica, InstanceKey key) {
-        InstanceRecord held = replica.parts().state().table().live(key);
+        InstanceRecord held = replica.parts().state.table().live(key);
         if (held == null || held.version().home().equals(replica.self())) {
             return false;
         }
-        replica.parts().merger().drop(held);
+        replica.parts().merger.drop(held);
         return true;
     }
 }

@@ -1,0 +1,121 @@
+package io.rollcall.replication.replica;
+
+import io.rollcall.replication.lease.ActiveClock;
+import io.rollcall.replication.lease.CutLeases;
+import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.LeaseBook;
+import io.rollcall.replication.lease.Vouches;
+import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.DigestTable;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RecordTable;
+import io.rollcall.replication.replica.cluster.ClusterStatus;
+import io.rollcall.replication.replica.cluster.Coverage;
+import io.rollcall.replication.replica.cluster.NodeIdentity;
+import io.rollcall.replication.replica.cluster.PeerStreams;
+import io.rollcall.replication.replica.cluster.RecordMerger;
+import io.rollcall.replication.replica.preservation.HeldInstances;
+import io.rollcall.replication.replica.preservation.ReplacementClaims;
+import io.rollcall.replication.replica.preservation.SelfPreservation;
+import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.request.ClientOperations;
+import io.rollcall.replication.replica.request.EurekaReconciliation;
+import io.rollcall.replication.replica.request.IgnoredAddresses;
+import io.rollcall.replication.replica.request.Notes;
+import io.rollcall.replication.replica.request.Renewals;
+import io.rollcall.replication.replica.request.TakeoverRules;
+import io.rollcall.replication.replica.state.ChangeListener;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.HomeCounts;
+import io.rollcall.replication.replica.state.InstanceEvents;
+import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstances;
+import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.replication.replica.state.RecordExpiry;
+import io.rollcall.replication.replica.state.RecordWriter;
+import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounters;
+import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.replica.state.SilentHomes;
+import io.rollcall.replication.replica.state.VisibilityScan;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+
+/** Wires the parts of a {@link Replica}. Only for this module, which uses them under {@link #lock}. */
+public final class ReplicaParts {
+    /** A longer time between two ticks means that the process was paused. */
+    private static final Duration LONGEST_TICK = Duration.ofMillis(1_500);
+
+    public final ReplicaLock lock = new ReplicaLock();
+    public final ReplicaState state;
+    public final SilentHomes silentHomes;
+    final VisibilityScan visibility;
+    final RecordExpiry expiry;
+    final RecordWriter writer;
+
+    // Other nodes
+    public final Coverage coverage;
+    public final NodeIdentity identity;
+    public final RecordMerger merger;
+    public final PeerStreams streams;
+    final Shortfall shortfall;
+    final ClusterStatus cluster;
+    final TakeoverRules forwarding;
+    final ReplacementClaims claims;
+    final SelfPreservation preservation;
+
+    // Requests of clients
+    final ClientChange.Notifier notifier = new ClientChange.Notifier();
+    final Renewals renewals;
+    final ClientOperations clients;
+    final Notes notes;
+    final EurekaReconciliation eureka;
+    volatile GrowthLimits admission = GrowthLimits.UNLIMITED;
+
+    ReplicaParts(
+            NodeId self,
+            ReplicaSettings settings,
+            InstantSource wall,
+            LongSupplier nanos,
+            DigestKey digestKey,
+            ChangeListener listener,
+            PersistentKeys persistent) {
+        ActiveClock clock = new ActiveClock(nanos, LONGEST_TICK);
+        ReplicationCounters counters = new ReplicationCounters();
+        InstanceEvents events = new InstanceEvents();
+        LiveInstances live = new LiveInstances(listener);
+        HomeCounts homes = new HomeCounts();
+        DigestTable digest = new DigestTable(digestKey);
+        RecordTable table = new RecordTable(self, digest, homes, Notes.observer(live, persistent), events);
+        LeaseBook leases = new LeaseBook(settings.longestLease(), settings.eurekaDoubleLease());
+        state = new ReplicaState(
+                settings, clock, wall, counters, persistent, table, digest, homes, live, leases, new Vouches(), events);
+
+        silentHomes = new SilentHomes(state);
+        visibility = new VisibilityScan(state, silentHomes);
+        expiry = new RecordExpiry(state);
+        InstancePublisher publisher =
+                new InstancePublisher(state, visibility, expiry, new CutLeases(settings.longestLease()));
+        writer = new RecordWriter(state, publisher);
+
+        shortfall = new Shortfall(table, () -> admission);
+        coverage = new Coverage(state, writer);
+        identity = new NodeIdentity(state, publisher, writer, coverage);
+        cluster = new ClusterStatus(state, silentHomes, coverage, identity);
+        merger = new RecordMerger(state, publisher, writer, coverage, identity);
+        streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
+        forwarding = new TakeoverRules(state, publisher, writer, silentHomes, cluster, identity, merger);
+        claims = new ReplacementClaims(state, cluster);
+        Evictor evictor = new Evictor(leases, settings.selfPreservation(), forwarding::isClientWaiting);
+        HeldInstances held = new HeldInstances(state, writer, evictor, claims);
+        preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
+
+        renewals = new Renewals(state, writer, identity, forwarding, notifier);
+        clients = new ClientOperations(
+                state, publisher, writer, identity, cluster, renewals, notifier, new IgnoredAddresses(state));
+        notes = new Notes(state, publisher, writer, identity);
+        eureka = new EurekaReconciliation(state, writer, identity, clients);
+    }
+}
