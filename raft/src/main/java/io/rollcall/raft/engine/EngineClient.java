@@ -3,8 +3,10 @@ package io.rollcall.raft.engine;
 import io.rollcall.raft.agreement.Fingerprint;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberAnswers;
+import io.rollcall.raft.transport.MemberAnswers.Decoder;
 import io.rollcall.raft.transport.MemberCall;
 import io.rollcall.raft.transport.MemberRpc;
+import io.rollcall.raft.transport.link.MemberLink;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -17,8 +19,10 @@ import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -42,6 +46,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -119,8 +124,9 @@ public final class EngineClient {
         }
     }
 
+    /** Whether the member's process has ended. Blocks for a moment. */
     public boolean isGone(RaftPeerId member) {
-        return rpc.isGone(member);
+        return rpc.findLink(member).filter(MemberLink::isGone).isPresent();
     }
 
     boolean isReached(RaftPeerId member) {
@@ -129,15 +135,22 @@ public final class EngineClient {
 
     /** Whether the member is of a release that speaks gRPC only. */
     public boolean isOlder(RaftPeerId member) {
+        return rpc.findLink(member).filter(MemberLink::isOlder).isPresent();
+    }
+
+    /** Sends a request and does not wait. It fails for a member of an older release. */
+    private <T> CompletableFuture<T> call(RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer) {
         try {
-            return rpc.link(member).isOlder();
+            return MemberAnswers.call(rpc.link(to), call, request, answer);
         } catch (IOException noAddress) {
-            return false;
+            return CompletableFuture.failedFuture(noAddress);
         }
     }
 
+    /** Asks another follower whether it has no connection from the leader. */
     public CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
-        return rpc.hasLost(follower, leader);
+        Decoder<Boolean> hasLost = bytes -> RaftRpcReplyProto.parseFrom(bytes).getSuccess();
+        return call(follower, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), hasLost);
     }
 
     /** Makes this follower ask for votes now. Its leader would send the same request to hand over. */
@@ -162,7 +175,8 @@ public final class EngineClient {
             if (last != null) {
                 request.setCandidateLastEntry(last.toProto());
             }
-            return rpc.preVote(voter, request.build())
+            Decoder<RequestVoteReplyProto> vote = RequestVoteReplyProto::parseFrom;
+            return call(voter, MemberCall.VOTE, request.build(), vote)
                     .thenApply(reply -> reply.getServerReply().getSuccess() && reply.getTerm() <= term);
         } catch (IOException | RuntimeException failed) {
             return CompletableFuture.failedFuture(failed);
@@ -229,26 +243,15 @@ public final class EngineClient {
 
     /** Asks another member for the state of the group. Fails if it has not opened the group's log. */
     CompletableFuture<GroupInfoReplyProto> groupInfoAsync(RaftPeerId member) {
-        try {
-            return MemberAnswers.call(
-                    rpc.link(member),
-                    MemberCall.GROUP_INFO,
-                    ClientProtoUtils.toGroupInfoRequestProto(new GroupInfoRequest(id, member, group, nextCall())),
-                    GroupInfoReplyProto::parseFrom);
-        } catch (IOException noAddress) {
-            return CompletableFuture.failedFuture(noAddress);
-        }
+        MessageLite request =
+                ClientProtoUtils.toGroupInfoRequestProto(new GroupInfoRequest(id, member, group, nextCall()));
+        return call(member, MemberCall.GROUP_INFO, request, GroupInfoReplyProto::parseFrom);
     }
 
     /** Asks another member for its fingerprint. One that refuses this member's greeting sends it with the refusal. */
     public CompletableFuture<Fingerprint> fingerprint(RaftPeerId member) {
-        try {
-            return MemberAnswers.call(
-                            rpc.link(member), MemberCall.FINGERPRINT, Empty.getDefaultInstance(), Fingerprint::read)
-                    .exceptionally(failed -> fingerprintOfRefusal(member, MemberAnswers.failure(failed)));
-        } catch (IOException noAddress) {
-            return CompletableFuture.failedFuture(noAddress);
-        }
+        return call(member, MemberCall.FINGERPRINT, Empty.getDefaultInstance(), Fingerprint::read)
+                .exceptionally(failed -> fingerprintOfRefusal(member, MemberAnswers.failure(failed)));
     }
 
     private static Fingerprint fingerprintOfRefusal(RaftPeerId member, IOException failure) {

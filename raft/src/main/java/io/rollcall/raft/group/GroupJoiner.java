@@ -6,6 +6,7 @@ import io.rollcall.raft.disk.MemberFile.Bootstrap;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.Lifecycle;
 import io.rollcall.raft.group.GroupSurvey.Leader;
+import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.raft.transport.RaftPeers;
@@ -40,7 +41,7 @@ final class GroupJoiner {
     private final Lifecycle lifecycle;
     private final Loop loop;
     private final Predicate<Engine> isCurrent;
-    private final JoinInstructions instructions;
+    private final Function<String, Optional<String>> nodes;
     /** Leader of the group that this member is not in; empty if unknown. */
     private String leaderOutside = "";
 
@@ -56,7 +57,7 @@ final class GroupJoiner {
         this.lifecycle = lifecycle;
         this.loop = loop;
         this.isCurrent = isCurrent;
-        this.instructions = new JoinInstructions(settings, nodes);
+        this.nodes = nodes;
     }
 
     /** @param bootstrap how this member began; empty if it has no data, so that the other members must be asked */
@@ -94,7 +95,28 @@ final class GroupJoiner {
     private void outside(String leader, boolean removed) {
         leaderOutside = leader;
         wasRemoved = removed;
-        lifecycle.become(State.JOINING, instructions.text(leaderOutside, wasRemoved));
+        lifecycle.become(State.JOINING, instructions());
+    }
+
+    /** Tells operators what happened, and the command that adds this member. */
+    private String instructions() {
+        String group = leaderOutside.isEmpty() ? "its group" : "the group that " + leaderOutside + " leads";
+        String address = settings.selfMember().map(Member::address).orElse("HOST:PORT");
+        return "this member, " + settings.self() + (wasRemoved ? ", was removed from " : ", is not in ") + group
+                + ". To add it" + (wasRemoved ? " again" : "") + ", run 'rollcall raft add " + settings.self() + "@"
+                + address + " --at " + leaderUrl() + "'"
+                + (wasRemoved ? "; to keep it out, delete raft.members from its settings" : "");
+    }
+
+    /** The URL of the leader's node, or else of another member's: each member forwards the command to the leader. */
+    private String leaderUrl() {
+        if (!leaderOutside.isEmpty()) {
+            return nodes.apply(leaderOutside).orElse("<URL of node " + leaderOutside + ">");
+        }
+        return settings.others().stream()
+                .flatMap(member -> nodes.apply(member.id()).stream())
+                .findFirst()
+                .orElse("<URL of a node of the group>");
     }
 
     /** Participates in the group if this member is in its configuration, and returns whether it does now. */
@@ -173,7 +195,7 @@ final class GroupJoiner {
             addAgain(engine);
         } else {
             // The URL of the leader's node may be known by now.
-            lifecycle.become(State.JOINING, instructions.text(leaderOutside, wasRemoved));
+            lifecycle.become(State.JOINING, instructions());
         }
         loop.after(RETRY_DELAY, () -> awaitMembership(engine, bootstrap));
     }

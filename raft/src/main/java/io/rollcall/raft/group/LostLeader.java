@@ -13,21 +13,14 @@ import java.util.function.Supplier;
  * proof when its connection from the leader ends, the leader's port refuses a new one, and a majority has lost that
  * connection too. Without the majority, a firewall that refuses one follower would look the same. Any other failure, such
  * as a broken link, is left to {@link SilentLeader}. State belongs to the loop.
+ *
+ * @param loop may be blocked for a moment
  */
-final class LostLeader {
+record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
     /** A process that ends closes its connections and its port one after the other. */
     static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
 
     static final int PROBES = 10;
-
-    private final Loop loop;
-    private final Supplier<Optional<Engine>> engine;
-
-    /** @param loop may be blocked for a moment */
-    LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
-        this.loop = loop;
-        this.engine = engine;
-    }
 
     /** Called by any thread after the connection from another member has ended. */
     void disconnected(String member) {

@@ -51,7 +51,7 @@ public final class Reconnector implements AutoCloseable {
     }
 
     /** Renews the connection for writes after an error or a missing answer. Any thread may call. */
-    public void renewForWrites(Engine running, RaftPeerId to, Throwable why) {
+    public void renewForWrites(Engine running, RaftPeerId to) {
         renew("raft-writes-" + to, PAUSE, () -> running.client().reconnect(to));
     }
 

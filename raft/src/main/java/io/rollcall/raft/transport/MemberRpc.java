@@ -24,7 +24,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
@@ -124,12 +123,12 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 guard::fingerprint);
     }
 
+    public Optional<MemberLink> findLink(RaftPeerId to) {
+        return Optional.ofNullable(links.get(to));
+    }
+
     public MemberLink link(RaftPeerId to) throws IOException {
-        MemberLink link = links.get(to);
-        if (link == null) {
-            throw new IOException("no address is known for the member " + to);
-        }
-        return link;
+        return findLink(to).orElseThrow(() -> new IOException("no address is known for the member " + to));
     }
 
     void leads(RaftPeerId follower, EntryAppender appender) {
@@ -144,27 +143,10 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         return Optional.ofNullable(appenders.get(follower));
     }
 
-    /** Whether the member's process has ended. Blocks for a moment. */
-    public boolean isGone(RaftPeerId member) {
-        MemberLink link = links.get(member);
-        return link != null && link.isGone();
-    }
-
     /** Whether the member has a connection to this one. */
     boolean isCalledBy(String member) {
         LinkPort open = port;
         return open != null && open.isCalledBy(member);
-    }
-
-    /** Asks another follower whether it has no connection from the leader. It fails for a member of an older release. */
-    public CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
-        MemberLink link = links.get(follower);
-        return link == null
-                ? CompletableFuture.completedFuture(false)
-                : MemberAnswers.call(
-                        link, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), bytes -> RaftRpcReplyProto.parseFrom(
-                                        bytes)
-                                .getSuccess());
     }
 
     /** Whether there is a connection to the member, or it has answered in the way of an older release. */
@@ -194,12 +176,6 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 bytes -> ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes)));
     }
 
-    /** Sends a pre-vote. It fails for a member of an older release, whose engine then finds a silent leader itself. */
-    public CompletableFuture<RequestVoteReplyProto> preVote(RaftPeerId to, RequestVoteRequestProto request)
-            throws IOException {
-        return MemberAnswers.call(link(to), MemberCall.VOTE, request, RequestVoteReplyProto::parseFrom);
-    }
-
     /** A request to a member of an older release. */
     @FunctionalInterface
     private interface OlderCall<T> {
@@ -208,7 +184,12 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
 
     /** Waits for the answer. */
     private <T> T ask(
-            RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer, Duration within, OlderCall<T> older)
+            RaftPeerId to,
+            MemberCall call,
+            MessageLite request,
+            Decoder<T> answer,
+            Duration within,
+            OlderCall<T> older)
             throws IOException {
         MemberLink link = link(to);
         if (link.isOlder()) {
@@ -239,7 +220,11 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     }
 
     private <T> T askServer(
-            RaftRpcRequestProto to, MemberCall call, MessageLite request, Decoder<T> answer, OlderCall<T> older)
+            RaftRpcRequestProto to,
+            MemberCall call,
+            MessageLite request,
+            Decoder<T> answer,
+            OlderCall<T> older)
             throws IOException {
         return ask(RaftPeerId.valueOf(to.getReplyId()), call, request, answer, Duration.ofSeconds(3), older);
     }

@@ -27,7 +27,6 @@ import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
-import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,7 +179,7 @@ public final class BatchSubmitter {
             }
             boolean broken = !isRetryable(cause);
             if (broken && !running.client().isSelf(from)) {
-                supervisor.reconnector.renewForWrites(running, from, cause);
+                supervisor.reconnector.renewForWrites(running, from);
             }
             if (running != engine || !from.equals(pendingAt)) {
                 return; // Another attempt was sent since.
@@ -240,7 +239,7 @@ public final class BatchSubmitter {
                     && pendingAt != null
                     && !engine.client().isSelf(pendingAt)) {
                 // The connection may be dead although it is still open.
-                supervisor.reconnector.renewForWrites(engine, pendingAt, new TimeoutIOException(why));
+                supervisor.reconnector.renewForWrites(engine, pendingAt);
             }
             finish(
                     committed != null

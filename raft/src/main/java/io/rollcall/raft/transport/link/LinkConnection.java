@@ -4,10 +4,13 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -15,6 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages over one socket. One thread reads. Any thread may send: the one that holds the lock also writes the messages
@@ -192,6 +196,38 @@ final class LinkConnection implements Closeable {
             socket.close();
         } catch (IOException alreadyBroken) {
             // Nothing is left to be closed.
+        }
+    }
+
+    /** Reports the progress of a message that takes long to arrive. Used by the thread that reads the connection. */
+    private static final class Arrivals extends FilterInputStream {
+        /** Well below any election timeout. */
+        private static final long INTERVAL_NANOS = Duration.ofMillis(40).toNanos();
+
+        private @Nullable Runnable progress;
+        private long reportedAt;
+
+        Arrivals(InputStream socket) {
+            super(socket);
+        }
+
+        /** Calls {@code listener} at intervals while bytes arrive; null ends the calls. */
+        void reportTo(@Nullable Runnable listener) {
+            progress = listener;
+            if (listener != null) {
+                reportedAt = LinkThreads.nanos();
+            }
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int read = in.read(into, offset, length);
+            Runnable listener = progress;
+            if (read > 0 && listener != null && LinkThreads.nanos() - reportedAt >= INTERVAL_NANOS) {
+                reportedAt = LinkThreads.nanos();
+                listener.run();
+            }
+            return read;
         }
     }
 }

@@ -16,23 +16,15 @@ import javax.net.ssl.TrustManager;
  * TLS 1.3 with certificates on both sides. The caller names the protocol in its first message (ALPN), from which the
  * called member recognizes older members.
  */
-public final class TlsWire implements Wire {
+public record TlsWire(KeyManager keys, TrustManager trusted) implements Wire {
     private static final String PROTOCOL = "rollcall-raft";
     private static final String OLDER_PROTOCOL = "h2";
-
-    private final KeyManager[] keys;
-    private final TrustManager[] trusted;
-
-    public TlsWire(KeyManager keys, TrustManager trusted) {
-        this.keys = new KeyManager[] {keys};
-        this.trusted = new TrustManager[] {trusted};
-    }
 
     /** A new context for each connection, so that no session outlives the certificates that began it. */
     private SSLSocketFactory sockets() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(keys, trusted, null);
+            context.init(new KeyManager[] {keys}, new TrustManager[] {trusted}, null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException missing) {
             throw new IOException("TLS 1.3 cannot be used: " + missing.getMessage(), missing);
