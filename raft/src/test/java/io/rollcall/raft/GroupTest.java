@@ -5,6 +5,7 @@ import static io.rollcall.raft.Stores.awaitSeq;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.entry;
 import static io.rollcall.raft.Stores.eventually;
+import static io.rollcall.raft.Stores.eventuallyDone;
 import static io.rollcall.raft.Stores.fill;
 import static io.rollcall.raft.Stores.key;
 import static io.rollcall.raft.Stores.propose;
@@ -39,16 +40,18 @@ import io.rollcall.raft.write.Proposals;
 import io.rollcall.raft.write.WriteResult;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.ManualLoop;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
@@ -58,6 +61,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,113 +72,116 @@ class GroupTest {
 
     private final Path directory;
 
+    @AutoClose
+    private final Stores stores;
+
     GroupTest(@TempDir Path directory) {
         this.directory = directory;
+        this.stores = new Stores(directory, 3);
     }
 
     @Test
     void any_member_takes_writes_and_shows_each_write_that_it_has_confirmed() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore follower = stores.follower();
-            Committed done = committed(follower, register("x"));
+        stores.startAll();
+        RaftStore follower = stores.follower();
+        Committed done = committed(follower, register("x"));
 
-            assertThat(entry(follower, "x").version()).isEqualTo(done.version());
-            assertThat(Stores.patiently(follower, Command.update(Stores.instance("x"), Expected.version(99)))
-                            .join())
-                    .isEqualTo(new ProposeResult.Conflict(done.version()));
-            assertThat(Stores.patiently(follower, new Command.Cancel(key("absent"), Expected.ANYTHING))
-                            .join())
-                    .isEqualTo(new ProposeResult.Missing());
-            for (RaftStore store : stores.all()) {
-                assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
-                assertThat(entry(store, "x").version()).isEqualTo(done.version());
-                assertThat(store.status().members()).hasSize(3);
-                assertThat(store.status().leader()).isNotNull();
-                await(() -> store.status().reachesMajority());
-            }
+        assertThat(entry(follower, "x").version()).isEqualTo(done.version());
+        assertThat(Stores.patiently(follower, Command.update(Stores.instance("x"), Expected.version(99)))
+                        .join())
+                .isEqualTo(new ProposeResult.Conflict(done.version()));
+        assertThat(Stores.patiently(follower, new Command.Cancel(key("absent"), Expected.ANYTHING))
+                        .join())
+                .isEqualTo(new ProposeResult.Missing());
+        for (RaftStore store : stores.all()) {
+            assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
+            assertThat(entry(store, "x").version()).isEqualTo(done.version());
+            assertThat(store.status().members()).hasSize(3);
+            await(() -> store.status().leader() != null);
+            await(() -> store.status().reachesMajority());
         }
     }
 
     @Test
     void when_the_leader_goes_writes_go_on_and_it_catches_up_when_it_is_back() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore leader = stores.leader();
-            committed(leader, register("before"));
-            String id = leader.status().self();
-            stores.stop(id);
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        committed(leader, register("before"));
+        String id = leader.status().self();
+        stores.stop(id);
 
-            Committed after = eventually(stores.leader(), register("after"));
-            RaftStore back = stores.start(id);
-            awaitSeq(back, after.seq());
-            assertThat(back.get(key("before"))).isNotNull();
-            assertThat(back.get(key("after"))).isNotNull();
-        }
+        Committed after = eventually(stores.leader(), register("after"));
+        RaftStore back = stores.start(id);
+        awaitSeq(back, after.seq());
+        assertThat(back.get(key("before"))).isNotNull();
+        assertThat(back.get(key("after"))).isNotNull();
     }
 
     @Test
     void without_a_quorum_everything_is_answered_within_two_seconds() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore last = stores.leader();
-            committed(last, register("before"));
-            stores.members().stream()
-                    .map(Member::id)
-                    .filter(id -> !id.equals(last.status().self()))
-                    .forEach(stores::stop);
+        stores.startAll();
+        RaftStore last = stores.leader();
+        committed(last, register("before"));
+        stores.members().stream()
+                .map(Member::id)
+                .filter(id -> !id.equals(last.status().self()))
+                .forEach(stores::stop);
 
-            ManualLoop loop = new ManualLoop();
-            Proposals proposals = new Proposals(
-                    loop, RaftEnvironment.of(loop, new SecureRandom()), new BatchSubmitter(loop, last.supervisor));
-            for (int i = 0; i < 3; i++) {
-                CompletableFuture<WriteResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
-                CompletableFuture<ProposeResult> write =
-                        proposals.propose(BatchCodec.command(register("lost")), RaftSettings.TIME_LIMIT);
-                loop.advance(Duration.ofSeconds(2));
-                assertThat(write).isCompletedWithValueMatching(NoQuorum.class::isInstance);
-                assertThat(read).isCompletedWithValueMatching(WriteResult.Failed.class::isInstance);
-            }
-            CompletableFuture<ProposeResult> read = last.barrier();
-            assertThat(propose(last, register("lost"))).isInstanceOf(NoQuorum.class);
-            assertThat(read.join()).isInstanceOf(NoQuorum.class);
-            await(() -> last.status().leader() == null);
-            assertThat(propose(last, register("never")))
-                    .isInstanceOfSatisfying(
-                            NoQuorum.class, none -> assertThat(none.fate()).isEqualTo(ProposeResult.Fate.NEVER_SENT));
-            assertThat(last.get(key("before"))).isNotNull();
+        ManualLoop loop = new ManualLoop();
+        Proposals proposals = new Proposals(
+                loop, RaftEnvironment.of(loop, new SecureRandom()), new BatchSubmitter(loop, last.supervisor));
+        for (int i = 0; i < 3; i++) {
+            CompletableFuture<WriteResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
+            CompletableFuture<ProposeResult> write =
+                    proposals.propose(BatchCodec.command(register("lost")), RaftSettings.TIME_LIMIT);
+            loop.advance(Duration.ofSeconds(2));
+            assertThat(write).isCompletedWithValueMatching(NoQuorum.class::isInstance);
+            assertThat(read).isCompletedWithValueMatching(WriteResult.Failed.class::isInstance);
         }
+        CompletableFuture<ProposeResult> read = last.barrier();
+        assertThat(propose(last, register("lost"))).isInstanceOf(NoQuorum.class);
+        assertThat(read.join()).isInstanceOf(NoQuorum.class);
+        await(() -> last.status().leader() == null);
+        assertThat(propose(last, register("never")))
+                .isInstanceOfSatisfying(
+                        NoQuorum.class, none -> assertThat(none.fate()).isEqualTo(ProposeResult.Fate.NEVER_SENT));
+        assertThat(last.get(key("before"))).isNotNull();
     }
 
     @Test
     void a_member_that_starts_while_the_others_are_away_shows_what_it_had_and_goes_on_with_them() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            fill(stores.leader(), "i", 10);
-            stores.leader().snapshot().join();
-            fill(stores.leader(), "j", 10);
-            stores.all().forEach(store -> awaitSeq(store, 20));
-            List<String> ids = stores.members().stream().map(Member::id).toList();
-            ids.forEach(stores::stop);
+        stores.startAll();
+        fill(stores.leader(), "i", 10);
+        stores.leader().snapshot().join();
+        fill(stores.leader(), "j", 10);
+        stores.all().forEach(store -> awaitSeq(store, 20));
+        List<String> ids = stores.members().stream().map(Member::id).toList();
+        stores.stopAll();
 
-            for (String id : ids) {
-                RaftStore alone = stores.start(id);
-                awaitSeq(alone, 20);
-                assertThat(alone.status().leader()).isNull();
-                assertThat(alone.status().reachesMajority()).isFalse();
-                assertThat(alone.copy().entries()).hasSize(20);
-                assertThat(propose(alone, register("lost"))).isInstanceOf(NoQuorum.class);
-                stores.stop(id);
-            }
-            stores.startAll();
-            Committed next = eventually(stores.follower(), register("next"));
-            stores.all().forEach(store -> awaitSeq(store, next.seq()));
-            assertThat(stores.all()).allSatisfy(store -> assertThat(store.copy().entries())
-                    .containsExactlyInAnyOrderElementsOf(stores.leader().copy().entries()));
+        for (String id : ids) {
+            RaftStore alone = stores.start(id);
+            awaitSeq(alone, 20);
+            assertThat(alone.status().leader()).isNull();
+            assertThat(alone.status().reachesMajority()).isFalse();
+            assertThat(alone.copy().entries()).hasSize(20);
+            assertThat(propose(alone, register("lost"))).isInstanceOf(NoQuorum.class);
+            stores.stop(id);
         }
+        stores.startAll();
+        Committed next = eventually(stores.follower(), register("next"));
+        stores.all().forEach(store -> awaitSeq(store, next.seq()));
+        assertThat(stores.all()).allSatisfy(store -> assertThat(store.copy().entries())
+                .containsExactlyInAnyOrderElementsOf(stores.leader().copy().entries()));
     }
 
-    private static List<ProposeResult> written(RaftStore leader, byte[] batch) {
-        EngineClient client = leader.engine().orElseThrow().client();
-        RaftClientReply reply = client.write(client.self(), client.nextCall(), batch)
-                .orTimeout(1, TimeUnit.MINUTES)
-                .join();
+    /** Sends the batch to the leader with a new call id, and again if the leader changes meanwhile. */
+    private List<ProposeResult> written(byte[] batch) {
+        RaftClientReply reply = Eventually.present("a leader takes the batch", () -> {
+            EngineClient client = stores.leader().engine().orElseThrow().client();
+            return client.write(client.self(), client.nextCall(), batch)
+                    .handle((answer, failure) -> Optional.ofNullable(answer).filter(RaftClientReply::isSuccess))
+                    .get();
+        });
         return BatchCodec.readResults(reply.getMessage().getContent().asReadOnlyByteBuffer());
     }
 
@@ -182,131 +189,128 @@ class GroupTest {
     void a_write_that_gets_into_the_log_again_is_applied_once() {
         Command update = Command.update(Stores.instance("x"), Expected.version(1));
         byte[] batch = BatchCodec.batch(new BatchId(42, 1), 100, List.of(BatchCodec.command(update)));
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore leader = stores.leader();
-            committed(
-                    leader, Command.register(Stores.instance("x").withStatus(InstanceStatus.DOWN), Expected.ANYTHING));
-            List<ProposeResult> first = written(leader, batch);
-            assertThat(first).containsExactly(new ProposeResult.Committed(2, 2));
-            // Uses another call id, so that the leader takes the batch for a new request.
-            assertThat(written(leader, batch)).isEqualTo(first);
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        committed(leader, Command.register(Stores.instance("x").withStatus(InstanceStatus.DOWN), Expected.ANYTHING));
+        List<ProposeResult> first = written(batch);
+        assertThat(first).containsExactly(new ProposeResult.Committed(2, 2));
+        // Uses another call id, so that the leader takes the batch for a new request.
+        assertThat(written(batch)).isEqualTo(first);
 
-            stores.all().forEach(store -> awaitSeq(store, 2));
-            stores.all().forEach(store -> store.snapshot().join());
-            stores.members().forEach(member -> stores.stop(member.id()));
-            stores.startAll();
-            assertThat(written(stores.leader(), batch)).isEqualTo(first);
-            assertThat(stores.leader().status().seq()).isEqualTo(2);
-        }
+        stores.all().forEach(store -> awaitSeq(store, 2));
+        stores.all().forEach(store -> store.snapshot().join());
+        stores.stopAll();
+        stores.startAll();
+        assertThat(written(batch)).isEqualTo(first);
+        assertThat(stores.leader().status().seq()).isEqualTo(2);
     }
 
     @Test
     void a_member_that_lost_its_data_joins_again_by_a_snapshot() throws IOException {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore leader = stores.leader();
-            fill(leader, "i", 40);
-            String lost = stores.other(leader).status().self();
-            stores.stop(lost);
-            fill(leader, "j", 40);
-            assertThat(leader.snapshot().join()).isEqualTo(80);
-            // On a busy machine, the other member may lead by now.
-            stores.all().forEach(store -> store.snapshot().join());
-            Stores.delete(stores.directory(lost));
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        fill(leader, "i", 40);
+        String lost = stores.other(leader).status().self();
+        stores.stop(lost);
+        fill(leader, "j", 40);
+        assertThat(leader.snapshot().join()).isEqualTo(80);
+        // On a busy machine, the other member may lead by now.
+        stores.all().forEach(store -> store.snapshot().join());
+        Stores.delete(stores.directory(lost));
 
-            RaftStore back = stores.start(lost);
-            awaitSeq(back, 80);
-            await(back, State.RUNNING);
-            assertThat(back.status().snapshotIndex()).isPositive();
-            assertThat(back.status().entries()).isEqualTo(80);
-            committed(back, register("again"));
-        }
+        RaftStore back = stores.start(lost);
+        awaitSeq(back, 80);
+        await(back, State.RUNNING);
+        assertThat(back.status().snapshotIndex()).isPositive();
+        assertThat(back.status().entries()).isEqualTo(80);
+        committed(back, register("again"));
     }
 
     @Test
     void a_member_joins_again_by_a_snapshot_that_is_larger_than_a_message_may_be() throws IOException {
         String padding = "x".repeat(200_000);
         int entries = (16 << 20) / padding.length() + 1;
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore leader = stores.leader();
-            for (int i = 0; i < entries; i++) {
-                Instance large = Stores.instance("i" + i).withMetadata(Map.of("padding", padding));
-                eventually(leader, Command.register(large, Expected.ANYTHING));
-            }
-            String lost = stores.other(leader).status().self();
-            stores.stop(lost);
-            Stores.delete(stores.directory(lost));
-            stores.all().forEach(store -> store.snapshot().join());
-
-            RaftStore back = stores.start(lost);
-            awaitSeq(back, entries);
-            await(back, State.RUNNING);
-            assertThat(back.status().entries()).isEqualTo(entries);
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        for (int i = 0; i < entries; i++) {
+            Instance large = Stores.instance("i" + i).withMetadata(Map.of("padding", padding));
+            eventually(leader, Command.register(large, Expected.ANYTHING));
         }
+        String lost = stores.other(leader).status().self();
+        stores.stop(lost);
+        Stores.delete(stores.directory(lost));
+        stores.all().forEach(store -> store.snapshot().join());
+
+        RaftStore back = stores.start(lost);
+        awaitSeq(back, entries);
+        await(back, State.RUNNING);
+        assertThat(back.status().entries()).isEqualTo(entries);
     }
 
     @Test
     void a_new_member_is_added_after_the_log_was_purged_and_another_removed() {
-        List<Member> four = Stores.freeMembers(4);
-        List<Member> three = four.subList(0, 3);
-        try (Stores stores = new Stores(directory, three).startAll()) {
-            RaftStore leader = stores.leader();
-            fill(leader, "i", 60);
-            leader.snapshot().join();
-            RaftStore joiner = stores.start("n3", four);
-            await(joiner, State.JOINING);
-            assertThat(joiner.status().why()).contains("rollcall raft add");
+        Member added = new Member("n3", "127.0.0.1", Ports.free());
+        List<Member> four =
+                Stream.concat(stores.members().stream(), Stream.of(added)).toList();
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        fill(leader, "i", 60);
+        leader.snapshot().join();
+        RaftStore joiner = stores.start("n3", four);
+        await(joiner, State.JOINING);
+        assertThat(joiner.status().why()).contains("rollcall raft add");
 
-            assertThat(leader.add(four.get(3)).join()).isInstanceOf(MembershipResult.Done.class);
-            awaitSeq(joiner, 60);
-            await(joiner, State.RUNNING);
-            committed(joiner, register("by the new one"));
-            await(() -> joiner.status().members().size() == 4);
+        eventuallyDone(() -> leader.add(added));
+        awaitSeq(joiner, 60);
+        await(joiner, State.RUNNING);
+        committed(joiner, register("by the new one"));
+        await(() -> joiner.status().members().size() == 4);
 
-            String removed = stores.other(leader).status().self();
-            assertThat(leader.remove(removed).join()).isInstanceOf(MembershipResult.Done.class);
-            Eventually.asserted(() -> assertThat(leader.status().members())
-                    .extracting(MemberAt::id)
-                    .hasSize(3)
-                    .doesNotContain(removed));
-            assertThat(leader.remove("nobody").join()).isInstanceOf(MembershipResult.Refused.class);
-            committed(leader, register("after"));
-            Eventually.until(
-                    "it no longer says that it has part",
-                    () -> stores.get(removed).status().state() == State.JOINING);
-        }
+        String removed = stores.other(leader).status().self();
+        eventuallyDone(() -> leader.remove(removed));
+        Eventually.asserted(() -> assertThat(leader.status().members())
+                .extracting(MemberAt::id)
+                .hasSize(3)
+                .doesNotContain(removed));
+        assertThat(leader.remove("nobody").join()).isInstanceOf(MembershipResult.Refused.class);
+        committed(leader, register("after"));
+        Eventually.until(
+                "it no longer says that it has part",
+                () -> stores.get(removed).status().state() == State.JOINING);
     }
 
     @Test
     void a_survey_ends_at_the_leader_and_does_not_wait_for_silent_members_after_it() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            Engine asking = stores.get("n0").engine().orElseThrow();
-            List<String> others = RaftPeers.ids(RaftPeers.without(asking.group().members(), "n0"));
-            stores.eventuallyLeads(others.get(0));
-            stores.stop(others.get(1));
+        stores.startAll();
+        Engine asking = stores.get("n0").engine().orElseThrow();
+        List<String> others = RaftPeers.ids(RaftPeers.without(asking.group().members(), "n0"));
+        stores.eventuallyLeads(others.get(0));
+        stores.stop(others.get(1));
 
+        Eventually.asserted(() -> {
+            stores.eventuallyLeads(others.get(0));
             GroupSurvey survey = GroupSurvey.run(stores.settings("n0", stores.members()), asking);
             assertThat(survey.leader().map(leader -> leader.id().toString())).hasValue(others.get(0));
             assertThat(survey.silent()).isEmpty();
-        }
+        });
     }
 
     @Test
     void the_leader_hands_over_to_the_named_member() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore follower = stores.follower();
-            String id = follower.status().self();
+        stores.startAll();
+        RaftStore follower = stores.follower();
+        String id = follower.status().self();
 
-            assertThat(stores.leader().transfer(id).join()).isInstanceOf(MembershipResult.Done.class);
-            await(() -> follower.status().role() == Role.LEADER);
-            eventually(follower, register("x"));
-        }
+        eventuallyDone(() -> stores.leader().transfer(id));
+        await(() -> follower.status().role() == Role.LEADER);
+        eventually(follower, register("x"));
     }
 
     @Test
     void all_members_may_move_to_other_addresses_while_they_are_stopped() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            committed(stores.leader(), register("x"));
-        }
+        stores.startAll();
+        committed(stores.leader(), register("x"));
+        stores.stopAll();
         try (Stores moved = new Stores(directory, 3).startAll()) {
             RaftStore follower = moved.follower();
             eventually(follower, register("y"));
@@ -317,161 +321,151 @@ class GroupTest {
     @Test
     void a_leader_with_a_full_disk_refuses_forwarded_writes() {
         Set<String> full = ConcurrentHashMap.newKeySet();
-        Stores stopped = new Stores(directory, 3)
-                .withDisk(path -> full.contains(String.valueOf(path.getFileName())) ? 1 : Long.MAX_VALUE);
-        try (Stores stores = stopped.startAll()) {
-            RaftStore follower = stores.follower();
-            committed(follower, register("x"));
+        stores.withDisk(path -> full.contains(String.valueOf(path.getFileName())) ? 1 : Long.MAX_VALUE)
+                .startAll();
+        RaftStore follower = stores.follower();
+        committed(follower, register("x"));
+        await(() -> {
             full.add(stores.leader().status().self());
-            await(() -> propose(follower, register("y")) instanceof ProposeResult.DiskFull);
-            assertThat(Stores.barrier(follower)).isInstanceOf(ProposeResult.Committed.class);
-            full.clear();
-            await(() -> propose(follower, register("y")) instanceof Committed);
-        }
+            return propose(follower, register("y")) instanceof ProposeResult.DiskFull;
+        });
+        assertThat(Stores.barrier(follower)).isInstanceOf(ProposeResult.Committed.class);
+        full.clear();
+        await(() -> propose(follower, register("y")) instanceof Committed);
     }
 
     @Test
     void a_lone_node_grows_into_a_group() {
-        List<Member> members = Stores.freeMembers(3);
-        try (Stores stores = new Stores(directory, members)) {
-            committed(stores.start("n0", List.of()), register("x"));
-            stores.stop("n0");
+        committed(stores.start("n0", List.of()), register("x"));
+        stores.stop("n0");
 
-            RaftStore first = stores.start("n0");
-            eventually(first, register("y"));
-            for (String id : List.of("n1", "n2")) {
-                RaftStore joiner = stores.start(id);
-                await(joiner, State.JOINING);
-                Member member = members.get(id.equals("n1") ? 1 : 2);
-                assertThat(first.add(member).join()).isInstanceOf(MembershipResult.Done.class);
-                awaitSeq(joiner, 2);
-            }
-            stores.stop("n0");
-            eventually(stores.leader(), register("z"));
+        RaftStore first = stores.start("n0");
+        eventually(first, register("y"));
+        for (Member member : stores.members().subList(1, 3)) {
+            RaftStore joiner = stores.start(member.id());
+            await(joiner, State.JOINING);
+            eventuallyDone(() -> first.add(member));
+            awaitSeq(joiner, 2);
         }
+        stores.stop("n0");
+        eventually(stores.leader(), register("z"));
     }
 
     @Test
     void a_member_that_could_not_take_a_part_of_the_log_takes_the_next() throws IOException {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            committed(stores.leader(), register("x"));
-            RaftStore follower = stores.follower();
-            awaitSeq(follower, 1);
-            EntryMachine machine = follower.engine().orElseThrow().machine();
-            RaftServer server = machine.getServer().join();
-            TermIndex last =
-                    server.getDivision(machine.getGroupId()).getRaftLog().getLastEntryTermIndex();
-            var outdated = LogEntryProto.newBuilder()
-                    .setIndex(last.getIndex() + 1)
-                    .setTerm(last.getTerm() - 1)
-                    .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(0));
-            var part = AppendEntriesRequestProto.newBuilder()
-                    .setServerRequest(RaftRpcRequestProto.newBuilder()
-                            .setRequestorId(
-                                    RaftPeerId.valueOf(stores.leader().status().self())
-                                            .toByteString())
-                            .setReplyId(server.getId().toByteString())
-                            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(machine.getGroupId())))
-                    .setLeaderTerm(stores.leader().status().term())
-                    .setPreviousLog(last.toProto())
-                    .addEntries(outdated)
-                    .build();
-            assertThatThrownBy(() -> server.appendEntriesAsync(part).join()).hasStackTraceContaining("term");
+        stores.startAll();
+        committed(stores.leader(), register("x"));
+        RaftStore follower = stores.follower();
+        awaitSeq(follower, 1);
+        EntryMachine machine = follower.engine().orElseThrow().machine();
+        RaftServer server = machine.getServer().join();
+        TermIndex last = server.getDivision(machine.getGroupId()).getRaftLog().getLastEntryTermIndex();
+        var outdated = LogEntryProto.newBuilder()
+                .setIndex(last.getIndex() + 1)
+                .setTerm(last.getTerm() - 1)
+                .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(0));
+        var part = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(
+                                RaftPeerId.valueOf(stores.leader().status().self())
+                                        .toByteString())
+                        .setReplyId(server.getId().toByteString())
+                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(machine.getGroupId())))
+                .setLeaderTerm(stores.leader().status().term())
+                .setPreviousLog(last.toProto())
+                .addEntries(outdated)
+                .build();
+        assertThatThrownBy(() -> server.appendEntriesAsync(part).join()).hasStackTraceContaining("term");
 
-            committed(stores.leader(), register("y"));
-            awaitSeq(follower, 2);
-        }
+        committed(stores.leader(), register("y"));
+        awaitSeq(follower, 2);
     }
 
     @Test
     void an_empty_majority_forms_no_group_without_the_member_that_may_have_data() {
-        List<Member> members = Stores.freeMembers(3);
-        try (Stores stores = new Stores(directory, members)) {
-            committed(stores.start("n0", List.of()), register("x"));
-            stores.stop("n0");
-            List<RaftStore> empty = List.of(stores.start("n1"), stores.start("n2"));
-            for (RaftStore store : empty) {
-                assertThat(propose(store, register("y"))).isInstanceOf(NoQuorum.class);
-                await(() -> store.status().why().contains("needs all its members, and only 2 of 3"));
-            }
+        committed(stores.start("n0", List.of()), register("x"));
+        stores.stop("n0");
+        List<RaftStore> empty = List.of(stores.start("n1"), stores.start("n2"));
+        for (RaftStore store : empty) {
+            assertThat(propose(store, register("y"))).isInstanceOf(NoQuorum.class);
+            await(() -> store.status().why().contains("needs all its members, and only 2 of 3"));
+        }
 
-            RaftStore holding = stores.start("n0");
-            eventually(holding, register("y"));
-            for (int i = 0; i < 2; i++) {
-                assertThat(holding.add(members.get(i + 1)).join()).isInstanceOf(MembershipResult.Done.class);
-                awaitSeq(empty.get(i), 2);
-            }
+        RaftStore holding = stores.start("n0");
+        eventually(holding, register("y"));
+        for (int i = 0; i < 2; i++) {
+            Member member = stores.members().get(i + 1);
+            eventuallyDone(() -> holding.add(member));
+            awaitSeq(empty.get(i), 2);
         }
     }
 
     @Test
     void a_member_that_lost_only_its_log_has_no_vote_until_it_has_asked_the_group() throws IOException {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            String late = stores.follower().status().self();
-            stores.stop(late);
-            committed(stores.leader(), register("acknowledged"));
-            String keeps = stores.leader().status().self();
-            String loses = stores.follower().status().self();
-            stores.stop(loses);
-            stores.stop(keeps);
-            Stores.delete(stores.directory(loses).resolve("raft"));
+        stores.startAll();
+        String late = stores.follower().status().self();
+        stores.stop(late);
+        committed(stores.leader(), register("acknowledged"));
+        String keeps = stores.leader().status().self();
+        String loses = stores.other(stores.get(keeps)).status().self();
+        stores.stop(loses);
+        stores.stop(keeps);
+        Stores.delete(stores.directory(loses).resolve("raft"));
 
-            RaftStore without = stores.start(loses);
-            RaftStore behind = stores.start(late);
-            await(() -> without.status().why().contains("it has no leader"));
-            assertThat(propose(behind, register("y")))
-                    .as("with its voice, one could lead that lacks what was acknowledged")
-                    .isInstanceOf(ProposeResult.NoQuorum.class);
-            assertThat(without.status().state()).isEqualTo(State.STARTING);
+        RaftStore without = stores.start(loses);
+        RaftStore behind = stores.start(late);
+        await(() -> without.status().why().contains("it has no leader"));
+        assertThat(propose(behind, register("y")))
+                .as("with its voice, one could lead that lacks what was acknowledged")
+                .isInstanceOf(ProposeResult.NoQuorum.class);
+        assertThat(without.status().state()).isEqualTo(State.STARTING);
 
-            stores.start(keeps);
-            awaitSeq(without, 1);
-            awaitSeq(behind, 1);
-            await(without, State.RUNNING);
-            assertThat(without.get(key("acknowledged"))).isNotNull();
-        }
+        stores.start(keeps);
+        awaitSeq(without, 1);
+        awaitSeq(behind, 1);
+        await(without, State.RUNNING);
+        assertThat(without.get(key("acknowledged"))).isNotNull();
     }
 
     @Test
     void a_member_that_lacks_what_it_had_applied_is_refused_and_joins_anew_without_its_data() throws IOException {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore follower = stores.follower();
-            String id = follower.status().self();
-            fill(follower, "i", 5);
-            AppliedMark mark = new AppliedMark(stores.directory(id));
-            await(() -> mark.read().settled().getIndex() == follower.status().appliedIndex());
-            stores.stop(id);
-            Stores.delete(stores.directory(id), "log_inprogress.*");
+        stores.startAll();
+        RaftStore follower = stores.follower();
+        String id = follower.status().self();
+        fill(follower, "i", 5);
+        AppliedMark mark = new AppliedMark(stores.directory(id));
+        await(() -> mark.read().settled().getIndex() == follower.status().appliedIndex());
+        stores.stop(id);
+        Stores.delete(stores.directory(id), "log_inprogress.*");
 
-            RaftStore without = stores.start(id);
-            await(without, State.FAILED);
-            assertThat(without.status().why()).contains("were applied here", "empty the node's data directory");
-            stores.stop(id);
+        RaftStore without = stores.start(id);
+        await(without, State.FAILED);
+        assertThat(without.status().why()).contains("were applied here", "empty the node's data directory");
+        stores.stop(id);
 
-            Stores.delete(stores.directory(id));
-            RaftStore back = stores.start(id);
-            awaitSeq(back, 5);
-            await(back, State.RUNNING);
-            committed(back, register("more"));
-        }
+        Stores.delete(stores.directory(id));
+        RaftStore back = stores.start(id);
+        awaitSeq(back, 5);
+        await(back, State.RUNNING);
+        committed(back, register("more"));
     }
 
     @Test
     void an_add_has_the_same_checks_as_the_settings() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            RaftStore leader = stores.leader();
-            String taken = stores.members().get(0).address();
-            int port = stores.members().get(0).port();
+        stores.startAll();
+        RaftStore leader = stores.leader();
+        String taken = stores.members().get(0).address();
+        int port = stores.members().get(0).port();
 
-            assertRefused(leader, new Member("x", "10.0.0.9", 9_761), "not on loopback", "TLS");
-            assertRefused(leader, new Member("x", "127.0.0.1", port), "two raft members have the address " + taken);
-            assertThat(leader.status().members()).hasSize(3);
-        }
+        assertRefused(leader, new Member("x", "10.0.0.9", 9_761), "not on loopback", "TLS");
+        assertRefused(leader, new Member("x", "127.0.0.1", port), "two raft members have the address " + taken);
+        assertThat(leader.status().members()).hasSize(3);
     }
 
     private static void assertRefused(RaftStore store, Member member, String... words) {
-        MembershipResult result = store.add(member).join();
-        assertThat(result).isInstanceOf(MembershipResult.Refused.class);
-        assertThat(((MembershipResult.Refused) result).why()).contains(words);
+        // On a busy machine, the first refusal may be that no leader is known.
+        Eventually.asserted(() -> assertThat(store.add(member).join())
+                .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
+                        .contains(words)));
     }
 }

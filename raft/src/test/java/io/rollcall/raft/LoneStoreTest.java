@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,122 +46,112 @@ import org.junit.jupiter.api.io.TempDir;
 class LoneStoreTest {
     private final Path directory;
 
+    @AutoClose
+    private final Stores stores;
+
     LoneStoreTest(@TempDir Path directory) {
         this.directory = directory;
+        this.stores = new Stores(directory);
     }
 
     @Test
     void committed_entries_survive_a_restart() {
-        try (Stores stores = new Stores(directory)) {
-            Committed first = committed(stores.start("a"), register("x"));
-            assertThat(first).isEqualTo(new Committed(1, 1));
-            committed(
-                    stores.get("a"),
-                    new Command.SetOverride(key("x"), InstanceStatus.OUT_OF_SERVICE, Expected.version(1)));
-            stores.stop("a");
+        Committed first = committed(stores.start("a"), register("x"));
+        assertThat(first).isEqualTo(new Committed(1, 1));
+        committed(
+                stores.get("a"), new Command.SetOverride(key("x"), InstanceStatus.OUT_OF_SERVICE, Expected.version(1)));
+        stores.stop("a");
 
-            RaftStore again = stores.start("a");
-            assertThat(again.status().state()).isNotEqualTo(State.ASLEEP);
-            assertThat(Stores.barrier(again)).isEqualTo(new ProposeResult.Committed(0, 2));
-            assertThat(entry(again, "x").instance()).isEqualTo(Stores.instance("x"));
-            assertThat(entry(again, "x").override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            assertThat(again.status().role()).isEqualTo(Role.LEADER);
-        }
+        RaftStore again = stores.start("a");
+        assertThat(again.status().state()).isNotEqualTo(State.ASLEEP);
+        assertThat(Stores.barrier(again)).isEqualTo(new ProposeResult.Committed(0, 2));
+        assertThat(entry(again, "x").instance()).isEqualTo(Stores.instance("x"));
+        assertThat(entry(again, "x").override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(again.status().role()).isEqualTo(Role.LEADER);
     }
 
     @Test
     void a_start_that_was_killed_while_the_log_was_made_begins_again() throws IOException {
-        try (Stores stores = new Stores(directory)) {
-            RaftSettings settings = stores.settings("a", List.of());
-            Path current = Files.createDirectories(settings.groupDirectory().resolve("current"));
-            MemberFile.write(settings, MemberFile.Bootstrap.FORMED);
-            Files.writeString(current.resolve("raft-meta.tmp"), "term=0");
+        RaftSettings settings = stores.settings("a", List.of());
+        Path current = Files.createDirectories(settings.groupDirectory().resolve("current"));
+        MemberFile.write(settings, MemberFile.Bootstrap.FORMED);
+        Files.writeString(current.resolve("raft-meta.tmp"), "term=0");
 
-            committed(stores.start("a"), register("x"));
-        }
+        committed(stores.start("a"), register("x"));
     }
 
     @Test
     void many_proposals_share_few_entries_of_the_log() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            committed(store, register("first"));
-            List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 2_000)
-                    .mapToObj(i -> Stores.patiently(store, register("i" + i)))
-                    .toList();
-            answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
+        RaftStore store = stores.start("a");
+        committed(store, register("first"));
+        List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 2_000)
+                .mapToObj(i -> Stores.patiently(store, register("i" + i)))
+                .toList();
+        answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
 
-            assertThat(store.status().seq()).isEqualTo(2_001);
-            assertThat(store.status().counts().batches()).isLessThan(400);
-        }
+        assertThat(store.status().seq()).isEqualTo(2_001);
+        assertThat(store.status().counts().batches()).isLessThan(400);
     }
 
     @Test
     void the_status_shows_that_every_committed_entry_is_applied_and_how_much_is_on_the_disk() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            committed(store, register("x"));
+        RaftStore store = stores.start("a");
+        committed(store, register("x"));
 
-            await(() -> {
-                StoreStatus status = store.status();
-                return status.committedIndex() > 0 && status.committedIndex() == status.appliedIndex();
-            });
-            await(() -> store.status().disk().usedBytes() > 0);
-        }
+        await(() -> {
+            StoreStatus status = store.status();
+            return status.committedIndex() > 0 && status.committedIndex() == status.appliedIndex();
+        });
+        await(() -> store.status().disk().usedBytes() > 0);
     }
 
     @Test
     void a_snapshot_is_taken_by_itself_and_the_log_behind_it_dropped() {
         RaftSettings.Limits soon = new RaftSettings.Limits(16L << 20, 1_000_000, 20, 0);
-        try (Stores stores = new Stores(directory).with(soon)) {
-            RaftStore store = stores.start("a");
-            for (int i = 0; i < 60; i++) {
-                committed(store, register("i" + i % 7));
-                committed(store, new Command.Cancel(key("i" + i % 7), Expected.ANYTHING));
-            }
-            committed(store, register("last"));
-            await(() -> store.status().snapshotIndex() > 20);
-            stores.stop("a");
-
-            RaftStore again = stores.start("a");
-            Stores.barrier(again);
-            assertThat(again.status().seq()).isEqualTo(121);
-            assertThat(again.status().entries()).isEqualTo(1);
+        stores.with(soon);
+        RaftStore store = stores.start("a");
+        for (int i = 0; i < 60; i++) {
+            committed(store, register("i" + i % 7));
+            committed(store, new Command.Cancel(key("i" + i % 7), Expected.ANYTHING));
         }
+        committed(store, register("last"));
+        await(() -> store.status().snapshotIndex() > 20);
+        stores.stop("a");
+
+        RaftStore again = stores.start("a");
+        Stores.barrier(again);
+        assertThat(again.status().seq()).isEqualTo(121);
+        assertThat(again.status().entries()).isEqualTo(1);
     }
 
     @Test
     void a_snapshot_shortens_an_idle_log() throws Exception {
-        try (Stores stores = new Stores(directory)) {
-            committed(stores.start("a"), register("before"));
-            // A new term begins a new file.
-            stores.stop("a");
-            RaftStore store = stores.start("a");
-            Stores.fill(store, "i", 12);
-            assertThat(Stores.files(directory, "log_0-.*")).hasSize(1);
+        committed(stores.start("a"), register("before"));
+        // A new term begins a new file.
+        stores.stop("a");
+        RaftStore store = stores.start("a");
+        Stores.fill(store, "i", 12);
+        assertThat(Stores.files(directory, "log_0-.*")).hasSize(1);
 
-            store.snapshot().join();
+        store.snapshot().join();
 
-            await(() -> Stores.files(directory, "log_0-.*").isEmpty());
-        }
+        await(() -> Stores.files(directory, "log_0-.*").isEmpty());
     }
 
     @Test
     void a_snapshot_is_taken_after_a_log_of_16_mebibytes_or_half_the_size_of_the_last_one() {
         String large = "x".repeat(250 * 1024);
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            for (int i = 0; i < 60; i++) {
-                Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
-                committed(store, Command.register(changed, Expected.ANYTHING));
-            }
-            assertThat(store.status().snapshotIndex()).isEqualTo(-1);
-            for (int i = 0; i < 10; i++) {
-                Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
-                committed(store, Command.register(changed, Expected.ANYTHING));
-            }
-            await(() -> store.status().snapshotIndex() > 0);
+        RaftStore store = stores.start("a");
+        for (int i = 0; i < 60; i++) {
+            Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
+            committed(store, Command.register(changed, Expected.ANYTHING));
         }
+        assertThat(store.status().snapshotIndex()).isEqualTo(-1);
+        for (int i = 0; i < 10; i++) {
+            Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
+            committed(store, Command.register(changed, Expected.ANYTHING));
+        }
+        await(() -> store.status().snapshotIndex() > 0);
         assertThat(Snapshotter.maxLogBytes(20L << 20)).isEqualTo(16L << 20);
         assertThat(Snapshotter.maxLogBytes(1L << 30)).isEqualTo(512L << 20);
     }
@@ -168,76 +159,68 @@ class LoneStoreTest {
     @Test
     void a_nearly_full_disk_refuses_writes_and_nothing_else() {
         AtomicLong usable = new AtomicLong(1L << 30);
-        try (Stores stores = new Stores(directory).withDisk(path -> usable.get())) {
-            RaftStore store = stores.start("a");
-            committed(store, register("x"));
+        stores.withDisk(path -> usable.get());
+        RaftStore store = stores.start("a");
+        committed(store, register("x"));
 
-            usable.set(1L << 20);
-            await(() -> propose(store, register("y")) instanceof DiskFull);
-            assertThat(store.get(key("x"))).isNotNull();
-            assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
-            assertThat(store.status().disk().isNearlyFull()).isTrue();
+        usable.set(1L << 20);
+        await(() -> propose(store, register("y")) instanceof DiskFull);
+        assertThat(store.get(key("x"))).isNotNull();
+        assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
+        assertThat(store.status().disk().isNearlyFull()).isTrue();
 
-            usable.set(1L << 30);
-            await(() -> propose(store, register("y")) instanceof Committed);
-        }
+        usable.set(1L << 30);
+        await(() -> propose(store, register("y")) instanceof Committed);
     }
 
     @Test
     void a_listener_gets_the_entries_and_then_every_change_in_order() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            committed(store, register("before"));
-            Heard listener = new Heard();
-            store.listen(listener);
-            fill(store, "i", 20);
+        RaftStore store = stores.start("a");
+        committed(store, register("before"));
+        Heard listener = new Heard();
+        store.listen(listener);
+        fill(store, "i", 20);
 
-            assertThat(listener.copies()).containsExactly(1L);
-            assertThat(listener.changes())
-                    .extracting(Applied::seq)
-                    .containsExactlyElementsOf(
-                            IntStream.rangeClosed(2, 21).mapToObj(Long::valueOf).toList());
-            assertThat(store.since(19))
-                    .hasValue(listener.changes().subList(18, 20).stream()
-                            .map(Applied::key)
-                            .toList());
-        }
+        assertThat(listener.copies()).containsExactly(1L);
+        assertThat(listener.changes())
+                .extracting(Applied::seq)
+                .containsExactlyElementsOf(
+                        IntStream.rangeClosed(2, 21).mapToObj(Long::valueOf).toList());
+        assertThat(store.since(19))
+                .hasValue(listener.changes().subList(18, 20).stream()
+                        .map(Applied::key)
+                        .toList());
     }
 
     @Test
     void a_closed_engine_restarts_and_readers_see_no_older_state() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            committed(store, register("x"));
-            assertThat(store.snapshot().join()).isEqualTo(1);
-            committed(store, register("y"));
-            Heard listener = new Heard();
-            store.listen(listener);
-            store.engine().orElseThrow().close();
+        RaftStore store = stores.start("a");
+        committed(store, register("x"));
+        assertThat(store.snapshot().join()).isEqualTo(1);
+        committed(store, register("y"));
+        Heard listener = new Heard();
+        store.listen(listener);
+        store.engine().orElseThrow().close();
 
-            await(() -> propose(store, register("z")) instanceof Committed);
-            assertThat(listener.copies()).containsExactly(2L);
-            assertThat(listener.changes()).extracting(Applied::seq).containsExactly(3L);
-        }
+        await(() -> propose(store, register("z")) instanceof Committed);
+        assertThat(listener.copies()).containsExactly(2L);
+        assertThat(listener.changes()).extracting(Applied::seq).containsExactly(3L);
     }
 
     @Test
     void metadata_is_merged_into_what_is_held_even_by_many_at_once() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            assertThat(store.putMetadata(key("x"), Map.of("a", "1")).join()).isEqualTo(new ProposeResult.Missing());
-            committed(store, register("x"));
-            List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 5)
-                    .mapToObj(i -> store.putMetadata(key("x"), Map.of("k" + i, "v")))
-                    .toList();
-            answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
-            assertThat(entry(store, "x").instance().metadata()).hasSize(5);
-        }
+        RaftStore store = stores.start("a");
+        assertThat(store.putMetadata(key("x"), Map.of("a", "1")).join()).isEqualTo(new ProposeResult.Missing());
+        committed(store, register("x"));
+        List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 5)
+                .mapToObj(i -> store.putMetadata(key("x"), Map.of("k" + i, "v")))
+                .toList();
+        answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
+        assertThat(entry(store, "x").instance().metadata()).hasSize(5);
     }
 
     @Test
     void a_closed_store_refuses_all_requests() {
-        Stores stores = new Stores(directory);
         RaftStore store = stores.start("a");
         committed(store, register("x"));
         stores.close();
@@ -249,66 +232,61 @@ class LoneStoreTest {
 
     @Test
     void the_data_of_another_member_is_refused() throws Exception {
-        try (Stores stores = new Stores(directory)) {
-            committed(stores.start("a"), register("x"));
-            stores.stop("a");
-            Files.move(stores.directory("a"), stores.directory("b"));
+        committed(stores.start("a"), register("x"));
+        stores.stop("a");
+        Files.move(stores.directory("a"), stores.directory("b"));
 
-            RaftStore stranger = stores.start("b");
-            await(stranger, State.FAILED);
-            assertThat(stranger.status().why()).contains("belongs to another member");
-            assertThat(propose(stranger, register("y"))).isInstanceOf(ProposeResult.Refused.class);
-        }
+        RaftStore stranger = stores.start("b");
+        await(stranger, State.FAILED);
+        assertThat(stranger.status().why()).contains("belongs to another member");
+        assertThat(propose(stranger, register("y"))).isInstanceOf(ProposeResult.Refused.class);
     }
 
     @Test
     void a_command_that_is_too_large_is_refused_and_the_next_one_is_committed() {
-        try (Stores stores = new Stores(directory)) {
-            RaftStore store = stores.start("a");
-            Vips twice = new Vips("v".repeat(140_000), null);
-            assertThatThrownBy(() -> Command.register(Stores.instance("large").withVips(twice), Expected.ANYTHING))
-                    .isInstanceOf(InvalidInstanceException.class)
-                    .hasMessageContaining("virtual addresses counted twice");
+        RaftStore store = stores.start("a");
+        Vips twice = new Vips("v".repeat(140_000), null);
+        assertThatThrownBy(() -> Command.register(Stores.instance("large").withVips(twice), Expected.ANYTHING))
+                .isInstanceOf(InvalidInstanceException.class)
+                .hasMessageContaining("virtual addresses counted twice");
 
-            Vips most = new Vips("v".repeat(130_000), null);
-            committed(store, Command.register(Stores.instance("most").withVips(most), Expected.ANYTHING));
-            committed(store, register("next"));
-            stores.stop("a");
+        Vips most = new Vips("v".repeat(130_000), null);
+        committed(store, Command.register(Stores.instance("most").withVips(most), Expected.ANYTHING));
+        committed(store, register("next"));
+        stores.stop("a");
 
-            assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
-        }
+        assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
     }
 
     @Test
     void a_failed_snapshot_leaves_no_file() throws Exception {
         Path part = directory.resolve("a").resolve("raft-snapshot.part");
         AtomicLong usable = new AtomicLong(Long.MAX_VALUE);
-        try (Stores stores = new Stores(directory).withDisk(path -> usable.get())) {
-            RaftStore store = stores.start("a");
-            committed(store, register("x"));
-            Path snapshots = stores.settings("a", List.of()).groupDirectory().resolve("sm");
-            Stores.delete(snapshots);
-            Files.createFile(snapshots);
-            assertThat(store.snapshot()).failsWithin(1, TimeUnit.MINUTES);
-            assertThat(part).doesNotExist();
-            Files.delete(snapshots);
-            Files.createDirectory(snapshots);
+        stores.withDisk(path -> usable.get());
+        RaftStore store = stores.start("a");
+        committed(store, register("x"));
+        Path snapshots = stores.settings("a", List.of()).groupDirectory().resolve("sm");
+        Stores.delete(snapshots);
+        Files.createFile(snapshots);
+        assertThat(store.snapshot()).failsWithin(1, TimeUnit.MINUTES);
+        assertThat(part).doesNotExist();
+        Files.delete(snapshots);
+        Files.createDirectory(snapshots);
 
-            usable.set(Stores.LIMITS.leastDiskBytes() + 1_000);
-            await(() -> store.status().disk().usableBytes() == usable.get());
-            assertThat(store.snapshot())
-                    .failsWithin(1, TimeUnit.MINUTES)
-                    .withThrowableThat()
-                    .withMessageContaining("a snapshot may take");
-            committed(store, register("y"));
-            usable.set(Long.MAX_VALUE);
-            await(() -> store.status().disk().usableBytes() == usable.get());
-            assertThat(store.snapshot().join()).isEqualTo(2);
-            stores.stop("a");
+        usable.set(Stores.LIMITS.leastDiskBytes() + 1_000);
+        await(() -> store.status().disk().usableBytes() == usable.get());
+        assertThat(store.snapshot())
+                .failsWithin(1, TimeUnit.MINUTES)
+                .withThrowableThat()
+                .withMessageContaining("a snapshot may take");
+        committed(store, register("y"));
+        usable.set(Long.MAX_VALUE);
+        await(() -> store.status().disk().usableBytes() == usable.get());
+        assertThat(store.snapshot().join()).isEqualTo(2);
+        stores.stop("a");
 
-            Files.writeString(part, "a part");
-            assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
-            assertThat(part).doesNotExist();
-        }
+        Files.writeString(part, "a part");
+        assertThat(Stores.barrier(stores.start("a"))).isEqualTo(new ProposeResult.Committed(0, 2));
+        assertThat(part).doesNotExist();
     }
 }

@@ -11,6 +11,7 @@ import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.model.Member;
+import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.PeerSecurity;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
@@ -31,6 +32,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
@@ -99,7 +102,7 @@ public final class Stores implements AutoCloseable {
     }
 
     /** Sets what the members read as their free disk space. */
-    Stores withDisk(RaftEnvironment.DiskSpace disk) {
+    public Stores withDisk(RaftEnvironment.DiskSpace disk) {
         return with(new RaftEnvironment(InstantSource.system(), disk, new SecureRandom()));
     }
 
@@ -172,7 +175,7 @@ public final class Stores implements AutoCloseable {
     /** Waits until a member leads and accepts writes. */
     public RaftStore leader() {
         return Awaitility.await("a member leads")
-                .atMost(Duration.ofMinutes(1))
+                .atMost(Eventually.PATIENCE)
                 .until(this::leaderNow, Optional::isPresent)
                 .orElseThrow();
     }
@@ -200,6 +203,23 @@ public final class Stores implements AutoCloseable {
                 leader().transfer(id).join();
             }
             return leader() == get(id);
+        });
+    }
+
+    /**
+     * Repeats a change of the members or the leader until it is done, because a busy machine may lose its leader at
+     * any time. An attempt that was refused for that reason may have taken effect.
+     */
+    public static void eventuallyDone(Supplier<CompletableFuture<MembershipResult>> change) {
+        AtomicBoolean isRepeated = new AtomicBoolean();
+        Eventually.asserted(() -> {
+            MembershipResult result = change.get().join();
+            boolean wasDone = isRepeated.getAndSet(true)
+                    && result instanceof MembershipResult.Refused refused
+                    && refused.why().matches("\\S+ is (a member already|no member;.*)");
+            if (!wasDone) {
+                assertThat(result).isInstanceOf(MembershipResult.Done.class);
+            }
         });
     }
 

@@ -49,9 +49,7 @@ class DamagedFilesTest {
 
     @BeforeEach
     void copy() throws IOException {
-        for (Path path : Stores.files(original.resolve("a"), ".*")) {
-            Files.copy(path, stores.directory("a").resolve(original.resolve("a").relativize(path)));
-        }
+        Stores.copy(original.resolve("a"), stores.directory("a"));
     }
 
     private Path file(String beginning) throws IOException {
@@ -206,7 +204,7 @@ class DamagedFilesTest {
     @Test
     void a_snapshot_that_is_broken_is_named_and_refused() throws Exception {
         RaftStore store = stores.start("a");
-        store.barrier().join();
+        Stores.barrier(store);
         assertThat(store.snapshot().join()).isEqualTo(WRITTEN);
         stores.stop("a");
         Path snapshot = file("snapshot.");
@@ -217,7 +215,7 @@ class DamagedFilesTest {
     @Test
     void a_log_that_is_gone_in_part_is_named_and_refused() throws IOException {
         RaftStore store = stores.start("a");
-        store.barrier().join();
+        Stores.barrier(store);
         for (int i = 0; i < 3; i++) {
             store.snapshot().join();
             committed(store, register("more" + i));

@@ -3,6 +3,7 @@ package io.rollcall.raft.group;
 import static io.rollcall.raft.Stores.await;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.eventually;
+import static io.rollcall.raft.Stores.eventuallyDone;
 import static io.rollcall.raft.Stores.propose;
 import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,22 +15,29 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
+import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.model.Member;
-import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.model.StoreStatus;
+import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,89 +48,106 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("system")
 class RemovedMemberTest {
-    private final Path directory;
+    @AutoClose
+    private final Stores stores;
 
     RemovedMemberTest(@TempDir Path directory) {
-        this.directory = directory;
+        this.stores = new Stores(directory, 3);
     }
 
     @Test
     void a_member_that_was_removed_while_it_was_down_waits_with_the_command_and_goes_on_once_added() {
         RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom())
                 .withNodes(member -> Optional.of("http://" + member + ".example:8761"));
-        try (Stores stores = new Stores(directory, 3).with(environment).startAll()) {
-            committed(stores.leader(), register("before"));
-            Member member = stores.members().stream()
-                    .filter(one -> one.id().equals(stores.follower().status().self()))
-                    .findFirst()
-                    .orElseThrow();
-            stores.stop(member.id());
-            RaftStore leader = stores.leader();
-            assertThat(leader.remove(member.id()).join()).isInstanceOf(MembershipResult.Done.class);
+        stores.with(environment).startAll();
+        committed(stores.leader(), register("before"));
+        Member member = member(stores.follower());
+        stores.stop(member.id());
+        eventuallyDone(() -> stores.leader().remove(member.id()));
 
-            RaftStore removed = stores.start(member.id());
-            await(removed, State.JOINING);
-            String leaderId = stores.leader().status().self();
-            String why = "this member, " + member.id() + ", was removed from the group that " + leaderId
-                    + " leads. To add it again, run 'rollcall raft add " + member.id() + "@" + member.address()
-                    + " --at http://" + leaderId
-                    + ".example:8761'; to keep it out, delete raft.members from its settings";
-            Awaitility.await("it says so as long as it waits")
-                    .during(Duration.ofSeconds(6))
-                    .atMost(1, TimeUnit.MINUTES)
-                    .until(() -> removed.status().state() == State.JOINING
-                            && removed.status().why().equals(why));
-            assertThat(propose(removed, register("refused")))
-                    .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
-                            .isEqualTo(why));
+        StoreStatus led = stores.leader().status();
 
-            assertThat(stores.leader().add(member).join()).isInstanceOf(MembershipResult.Done.class);
-            await(removed, State.RUNNING);
-            assertThat(removed.status().why()).isEmpty();
-            committed(removed, register("after"));
+        RaftStore removed = stores.start(member.id());
 
-            // Needs two of three votes, so the member takes part in elections again.
-            stores.stop(stores.leader().status().self());
-            eventually(removed, register("with its vote"));
-        }
+        await(removed, State.JOINING);
+        String why = removed.status().why();
+        // On a busy machine, the other member may have led meanwhile.
+        boolean isSameTerm = stores.get(led.self()).status().term() == led.term();
+        Stream<String> leaders =
+                isSameTerm ? Stream.of(led.self()) : led.members().stream().map(MemberAt::id);
+        assertThat(leaders.map(leader -> "this member, " + member.id() + ", was removed from the group that " + leader
+                        + " leads. To add it again, run 'rollcall raft add " + member.id() + "@" + member.address()
+                        + " --at http://" + leader
+                        + ".example:8761'; to keep it out, delete raft.members from its settings"))
+                .contains(why);
+        Awaitility.await("it says so as long as it waits")
+                .during(Duration.ofSeconds(6))
+                .atMost(1, TimeUnit.MINUTES)
+                .until(() -> removed.status().state() == State.JOINING
+                        && removed.status().why().equals(why));
+        assertThat(propose(removed, register("refused")))
+                .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
+                        .isEqualTo(why));
+
+        eventuallyDone(() -> stores.leader().add(member));
+        await(removed, State.RUNNING);
+        assertThat(removed.status().why()).isEmpty();
+        committed(removed, register("after"));
+
+        // Needs two of three votes, so the member takes part in elections again.
+        stores.stop(stores.leader().status().self());
+        eventually(removed, register("with its vote"));
     }
 
     @Test
     void a_member_that_is_removed_while_it_runs_says_so_in_one_line_and_goes_on_once_added() {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
-        try (Stores stores = new Stores(directory, 3).cluster("removal").startAll()) {
-            eventually(stores.leader(), register("before"));
-            RaftStore removed = stores.follower();
-            Member member = stores.settings(removed.status().self(), stores.members())
-                    .selfMember()
-                    .orElseThrow();
-            Logger log = (Logger) LoggerFactory.getLogger("io.rollcall.raft");
-            log.addAppender(logged);
-            assertThat(stores.leader().remove(member.id()).join()).isInstanceOf(MembershipResult.Done.class);
+        // Each member reads the free space of its disk whenever it checks its engine.
+        Queue<Path> checks = new ConcurrentLinkedQueue<>();
+        stores.cluster("removal").withDisk(path -> {
+            checks.add(path);
+            return Long.MAX_VALUE;
+        });
+        stores.startAll();
+        eventually(stores.leader(), register("before"));
+        RaftStore removed = stores.follower();
+        Member member = member(removed);
+        Logger log = (Logger) LoggerFactory.getLogger("io.rollcall.raft");
+        log.addAppender(logged);
+        eventuallyDone(() -> stores.leader().remove(member.id()));
 
-            await(removed, State.JOINING);
-            // Long enough for an engine that closes to start again.
-            Eventually.pass(Duration.ofSeconds(5));
-            log.detachAppender(logged);
-            // Other tests may log at the same time.
-            String group =
-                    RaftSettings.groupId("removal").toString().substring(24).toUpperCase(Locale.ROOT);
-            assertThat(logged.list.stream().map(RemovedMemberTest::text))
-                    .filteredOn(text -> text.contains(member.address()) || text.contains(group))
-                    .singleElement(STRING)
-                    .startsWith("INFO")
-                    .contains(member.id() + ", was removed from the group", "rollcall raft add " + member.id());
+        await(removed, State.JOINING);
+        // The engine may close after the removal. Another one then starts.
+        Eventually.until("an engine outlives two checks", () -> {
+            Engine engine = Eventually.present("an engine runs", removed::engine);
+            checks.clear();
+            await(() -> Collections.frequency(checks, stores.directory(member.id())) >= 2);
+            return engine.isAlive();
+        });
+        log.detachAppender(logged);
+        // Other tests may log at the same time.
+        String group = RaftSettings.groupId("removal").toString().substring(24).toUpperCase(Locale.ROOT);
+        assertThat(logged.list.stream().map(RemovedMemberTest::text))
+                .filteredOn(text -> text.contains(member.address()) || text.contains(group))
+                .singleElement(STRING)
+                .startsWith("INFO")
+                .contains(member.id() + ", was removed from the group", "rollcall raft add " + member.id());
 
-            stores.stop(member.id());
-            RaftStore restarted = stores.start(member.id());
-            await(restarted, State.JOINING);
-            assertThat(restarted.status().why()).contains(member.id() + ", was removed from its group");
+        stores.stop(member.id());
+        RaftStore restarted = stores.start(member.id());
+        await(restarted, State.JOINING);
+        assertThat(restarted.status().why()).contains(member.id() + ", was removed from its group");
 
-            await(() -> stores.leader().add(member).join() instanceof MembershipResult.Done);
-            await(restarted, State.RUNNING);
-            eventually(restarted, register("after"));
-        }
+        eventuallyDone(() -> stores.leader().add(member));
+        await(restarted, State.RUNNING);
+        eventually(restarted, register("after"));
+    }
+
+    private Member member(RaftStore store) {
+        return stores.settings(store.status().self(), stores.members())
+                .selfMember()
+                .orElseThrow();
     }
 
     private static String text(ILoggingEvent event) {
@@ -132,22 +157,20 @@ class RemovedMemberTest {
 
     @Test
     void a_member_without_a_majority_names_the_members_that_do_not_answer() {
-        try (Stores stores = new Stores(directory, 3).startAll()) {
-            committed(stores.leader(), register("before"));
-            List.of("n0", "n2").forEach(stores::stop);
-            RaftStore left = stores.get("n1");
+        stores.startAll();
+        committed(stores.leader(), register("before"));
+        List.of("n0", "n2").forEach(stores::stop);
+        RaftStore left = stores.get("n1");
 
-            await(() -> left.status()
-                    .why()
-                    .equals("there is no leader: 2 of 3 members have to run, and n0, n2" + " do not answer"));
-            assertThat(left.status().state()).isEqualTo(State.RUNNING);
-            assertThat(propose(left, register("lost")))
-                    .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
-                            .contains("n0, n2 do not answer"));
+        await(() ->
+                left.status().why().equals("there is no leader: 2 of 3 members have to run, and n0, n2 do not answer"));
+        assertThat(left.status().state()).isEqualTo(State.RUNNING);
+        assertThat(propose(left, register("lost")))
+                .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
+                        .contains("n0, n2 do not answer"));
 
-            stores.start("n0");
-            eventually(left, register("after"));
-            await(() -> left.status().why().isEmpty());
-        }
+        stores.start("n0");
+        eventually(left, register("after"));
+        await(() -> left.status().why().isEmpty());
     }
 }

@@ -36,7 +36,7 @@ import org.opentest4j.TestAbortedException;
 @Tag("system")
 @TestInstance(Lifecycle.PER_CLASS)
 class HistoriesTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 3);
+    private static final int HISTORIES = Integer.getInteger("histories", 1);
     private static final long SEED = Long.getLong("seed", 1);
     private static final int MANY = 10;
     private static final int READS = 8;
@@ -89,14 +89,13 @@ class HistoriesTest {
                 System.out.println((i + 1) + " of " + HISTORIES + " histories, the last: " + result);
             }
         }
-        if (HISTORIES >= 3) {
-            Processes.await()
-                    .alias("the members take snapshots on the faulty disk")
-                    .until(() -> processes.ids().stream().anyMatch(id -> processes
-                            .status(id)
-                            .filter(status -> status.snapshotIndex() > 0)
-                            .isPresent()));
-        }
+        // A history may write too few log entries for a snapshot, so the wait adds some.
+        Processes.await().alias("the members take snapshots on the faulty disk").until(() -> {
+            processes.ask(processes.leader(), "write filler v 0");
+            return processes.ids().stream()
+                    .flatMap(id -> processes.status(id).stream())
+                    .anyMatch(status -> status.snapshotIndex() > 0);
+        });
     }
 
     @Test

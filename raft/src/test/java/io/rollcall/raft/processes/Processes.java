@@ -2,6 +2,7 @@ package io.rollcall.raft.processes;
 
 import io.rollcall.raft.processes.StoreProcess.Reads;
 import io.rollcall.raft.processes.disk.FaultyDisk;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestProcess;
@@ -189,7 +190,7 @@ final class Processes implements AutoCloseable {
     }
 
     static ConditionFactory await() {
-        return Awaitility.await().pollInterval(20, TimeUnit.MILLISECONDS).atMost(60, TimeUnit.SECONDS);
+        return Awaitility.await().pollInterval(20, TimeUnit.MILLISECONDS).atMost(Eventually.PATIENCE);
     }
 
     /** The answer; {@link #NOT_SENT} if the request was not sent; null if the outcome is unknown. */

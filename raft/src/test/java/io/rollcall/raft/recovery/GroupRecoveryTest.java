@@ -20,7 +20,6 @@ import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.model.Member;
-import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.State;
@@ -64,7 +63,7 @@ class GroupRecoveryTest {
             RaftStore survivor = stores.get("n0");
             Stores.awaitSeq(survivor, 21);
             List<PersistentEntry> before = survivor.copy().entries();
-            List.of("n0", "n1", "n2").forEach(stores::stop);
+            stores.stopAll();
             Stores.delete(stores.directory("n1"));
             Stores.delete(stores.directory("n2"));
 
@@ -79,8 +78,7 @@ class GroupRecoveryTest {
             RaftStore joiner = stores.start("n1");
             await(joiner, State.JOINING);
             assertThat(joiner.status().why()).contains("rollcall raft add n1");
-            // On a busy machine, the engine may give up before the new member has caught up.
-            await(() -> recovered.add(added).join() instanceof MembershipResult.Done);
+            Stores.eventuallyDone(() -> recovered.add(added));
             await(joiner, State.RUNNING);
 
             // This one was named in the recovery.
@@ -118,7 +116,7 @@ class GroupRecoveryTest {
         try (Stores stores = new Stores(directory, 3).startAll()) {
             register(stores, 3);
             Stores.awaitSeq(stores.get("n0"), 3);
-            List.of("n0", "n1", "n2").forEach(stores::stop);
+            stores.stopAll();
             recover(stores, "n0", List.of());
             RaftStore recovered = stores.cluster("recovered").start("n0");
             eventually(recovered, Stores.register("new"));
@@ -149,7 +147,7 @@ class GroupRecoveryTest {
             Stores.awaitSeq(stores.get("n0"), 1);
             stores.stop("n0");
             eventually(stores.leader(), Stores.register("later"));
-            List.of("n1", "n2").forEach(stores::stop);
+            stores.stopAll();
             Path own = stores.directory("n0");
             Path old = own.resolve("old");
 
