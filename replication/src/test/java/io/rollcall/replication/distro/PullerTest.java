@@ -6,11 +6,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
-import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.PeerAnswer;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -21,10 +19,8 @@ class PullerTest {
     private static final NodeId PEER = new NodeId("b", 1);
     private static final DigestKey KEY = new DigestKey(1, 2);
 
-    private final Replica replica = new Replica(
-            new NodeId("a", 1), ReplicaSettings.DEFAULT, InstantSource.system(), () -> 0, KEY, change -> {});
     private final List<Puller.End> ends = new ArrayList<>();
-    private final Puller puller = new Puller(replica);
+    private final Puller puller = new Puller(new TestNode().replica);
 
     private static PeerAnswer.Part part(@Nullable Cursor next) {
         return new PeerAnswer.Part(

@@ -38,7 +38,7 @@ class EurekaPeerFailureTest {
     @Test
     void a_batch_is_repeated_a_second_after_an_overloaded_server_refused_it() {
         eureka.answers(BUSY, 2);
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(4_000);
 
         assertThat(eureka.items()).containsExactly("Register a", "Register a", "Register a");
@@ -51,7 +51,7 @@ class EurekaPeerFailureTest {
     void an_unreachable_server_is_retried_after_100_ms_and_then_less_often() {
         eureka.answers(AWAY, 12);
         rig.registered("a");
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(25_000);
 
         assertThat(gaps().get(0)).isLessThan(300L);
@@ -63,10 +63,10 @@ class EurekaPeerFailureTest {
     @Test
     void a_newer_change_replaces_the_one_of_a_failed_batch() {
         eureka.answers(BUSY);
-        rig.register(up("a", 0));
-        rig.register(up("b", 0));
+        rig.node.register(up("a", 0));
+        rig.node.register(up("b", 0));
         rig.pass(600);
-        rig.cancel("a");
+        rig.node.cancel("a");
         rig.pass(2_000);
 
         assertThat(eureka.items()).containsExactly("Register a", "Register b", "Cancel a", "Register b");
@@ -75,9 +75,9 @@ class EurekaPeerFailureTest {
     @Test
     void a_heartbeat_does_not_replace_an_earlier_registration_of_a_failed_batch() {
         eureka.answers(BUSY);
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(600);
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(2_000);
         assertThat(eureka.items()).containsExactly("Register a", "Register a");
     }
@@ -85,9 +85,9 @@ class EurekaPeerFailureTest {
     @Test
     void the_changes_of_a_failed_batch_are_sent_first() {
         eureka.answers(BUSY);
-        rig.register(up("b", 0));
+        rig.node.register(up("b", 0));
         rig.pass(600);
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(2_000);
         assertThat(eureka.items()).containsExactly("Register b", "Register b", "Register a");
     }
@@ -96,8 +96,8 @@ class EurekaPeerFailureTest {
     void a_registration_expires_after_its_renewal_interval_and_a_change_after_thirty_seconds() {
         rig.registered("b");
         eureka.answers(BUSY, 6);
-        rig.register(up("a", 0).withLease(new LeaseTerms(2, 90)));
-        rig.setStatus("b", InstanceStatus.DOWN);
+        rig.node.register(up("a", 0).withLease(new LeaseTerms(2, 90)));
+        rig.node.setStatus("b", InstanceStatus.DOWN);
         rig.pass(8_000);
 
         assertThat(eureka.arrived.get(0).items()).hasSize(2);
@@ -105,7 +105,7 @@ class EurekaPeerFailureTest {
         assertThat(rig.view().counters()).containsEntry("expired", 1L);
 
         eureka.answers(BUSY, 40);
-        rig.setStatus("b", InstanceStatus.UP);
+        rig.node.setStatus("b", InstanceStatus.UP);
         rig.pass(29_000);
         eureka.forget();
         rig.pass(3_000);
@@ -116,14 +116,14 @@ class EurekaPeerFailureTest {
     @Test
     void a_refused_batch_is_dropped_and_counted_and_a_heartbeat_repairs_the_loss() {
         eureka.answers(REFUSED);
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(5_000);
         assertThat(eureka.items()).containsExactly("Register a");
         assertThat(rig.view().refusals()).containsEntry(500, 1L);
         assertThat(rig.view().link()).isEqualTo(EurekaPeerView.Link.REFUSING);
 
         eureka.answersItem(404);
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(1_100);
         assertThat(eureka.items()).containsExactly("Register a", "Heartbeat a", "Register a");
         assertThat(rig.view().link()).isEqualTo(EurekaPeerView.Link.UP);
@@ -133,14 +133,14 @@ class EurekaPeerFailureTest {
     void a_lost_change_that_heartbeats_cannot_repair_is_sent_with_the_next_renewal() {
         rig.registered("a");
         eureka.answers(REFUSED);
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         rig.pass(5_000);
         eureka.forget();
 
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
         assertThat(eureka.items()).containsExactly("StatusUpdate a", "Register a");
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
         assertThat(eureka.last()).hasOnlyElementsOfType(EurekaItem.Heartbeat.class);
     }
@@ -149,8 +149,8 @@ class EurekaPeerFailureTest {
     void a_reply_with_the_wrong_number_of_results_is_ignored() {
         rig.registered("a", "b");
         eureka.answers(new EurekaReply.Accepted(List.of(new EurekaReply.Result(404, Optional.empty()))));
-        rig.renew("a");
-        rig.renew("b");
+        rig.node.renew("a");
+        rig.node.renew("b");
         rig.pass(3_000);
 
         assertThat(eureka.items()).containsExactly("Heartbeat a", "Heartbeat b");
@@ -162,7 +162,7 @@ class EurekaPeerFailureTest {
     @Test
     void after_a_malformed_reply_the_batch_is_counted_and_not_repeated() {
         eureka.answers(new EurekaReply.Garbled("no JSON"));
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(3_000);
         assertThat(eureka.items()).containsExactly("Register a");
         assertThat(rig.view().counters()).containsEntry("unreadableReplies", 1L);
@@ -182,7 +182,7 @@ class EurekaPeerFailureTest {
         // The next heartbeats repair the dropped changes.
         small.eureka.forget();
         small.eureka.answersItem(404);
-        small.renew("i0");
+        small.node.renew("i0");
         small.pass(1_100);
         assertThat(small.eureka.items()).containsExactly("Heartbeat i0", "Register i0");
     }
@@ -193,7 +193,7 @@ class EurekaPeerFailureTest {
         rig.peers.peers(Set.of(Rig.OLD, second));
         rig.pass(10);
         eureka.answers(AWAY);
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(505);
         assertThat(eureka.arrived).hasSize(2);
         assertThat(rig.peers.views().stream().map(EurekaPeerView::queued).toList())
@@ -204,7 +204,7 @@ class EurekaPeerFailureTest {
     void a_removed_server_receives_nothing_more_and_an_added_one_receives_everything() {
         rig.registered("a");
         rig.peers.peers(Set.of());
-        rig.register(up("b", 0));
+        rig.node.register(up("b", 0));
         rig.pass(2_000);
         assertThat(eureka.items()).isEmpty();
 
@@ -216,7 +216,7 @@ class EurekaPeerFailureTest {
     @Test
     void a_node_that_stops_sends_its_last_changes_without_delay() {
         rig.registered("a");
-        rig.cancel("a");
+        rig.node.cancel("a");
         boolean[] done = {false};
         rig.peers.finish(() -> done[0] = true);
         rig.pass(50);
@@ -227,7 +227,7 @@ class EurekaPeerFailureTest {
     @Test
     void the_batch_delay_is_configurable() {
         Rig quick = Rig.compared(EurekaPeerSettings.DEFAULT.with(Duration.ofMillis(20), 1_000_000));
-        quick.register(up("a", 0));
+        quick.node.register(up("a", 0));
         quick.pass(20);
         assertThat(quick.eureka.items()).containsExactly("Register a");
         assertThat(quick.replica.get(key("a"))).isNotNull();

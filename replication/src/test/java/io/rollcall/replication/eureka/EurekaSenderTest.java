@@ -28,9 +28,9 @@ class EurekaSenderTest {
     @Test
     void a_batch_is_sent_when_its_oldest_change_is_half_a_second_old() {
         long began = rig.millis();
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(300);
-        rig.register(up("b", 0));
+        rig.node.register(up("b", 0));
         rig.pass(199);
         assertThat(eureka.arrived).isEmpty();
         rig.pass(1);
@@ -52,16 +52,16 @@ class EurekaSenderTest {
 
     @Test
     void a_registration_contains_the_instance_and_a_renewal_its_timestamp_and_override() {
-        rig.register(up("a", 5));
+        rig.node.register(up("a", 5));
         rig.pass(600);
         assertThat(register(0).instance().encoded().instance()).isEqualTo(up("a", 5));
 
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         rig.pass(600);
         assertThat(eureka.last())
                 .containsExactly(new EurekaItem.StatusUpdate(key("a"), START + 5, InstanceStatus.OUT_OF_SERVICE));
 
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
         assertThat(eureka.last())
                 .containsExactly(new EurekaItem.Heartbeat(
@@ -70,21 +70,21 @@ class EurekaSenderTest {
                         InstanceStatus.OUT_OF_SERVICE,
                         Optional.of(InstanceStatus.OUT_OF_SERVICE)));
 
-        rig.clearStatus("a", InstanceStatus.UP);
+        rig.node.clearStatus("a", InstanceStatus.UP);
         rig.pass(600);
         assertThat(eureka.last())
                 .containsExactly(new EurekaItem.DeleteStatusOverride(key("a"), START + 5, InstanceStatus.UP));
 
-        rig.cancel("a");
+        rig.node.cancel("a");
         rig.pass(600);
         assertThat(eureka.last()).containsExactly(new EurekaItem.Cancel(key("a")));
     }
 
     @Test
     void register_cancel_register_ends_registered() {
-        rig.register(up("a", 0));
-        rig.cancel("a");
-        rig.register(up("a", 7));
+        rig.node.register(up("a", 0));
+        rig.node.cancel("a");
+        rig.node.register(up("a", 7));
         rig.pass(600);
 
         assertThat(eureka.items()).containsExactly("Register a");
@@ -93,9 +93,9 @@ class EurekaSenderTest {
 
     @Test
     void register_and_cancel_ends_cancelled() {
-        rig.register(up("a", 0));
-        rig.renew("a");
-        rig.cancel("a");
+        rig.node.register(up("a", 0));
+        rig.node.renew("a");
+        rig.node.cancel("a");
         rig.pass(600);
 
         assertThat(eureka.items()).containsExactly("Cancel a");
@@ -104,11 +104,11 @@ class EurekaSenderTest {
     @Test
     void an_instance_that_returns_without_its_override_loses_it_at_the_server_too() {
         rig.registered("a");
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         rig.pass(600);
         eureka.forget();
-        rig.cancel("a");
-        rig.register(up("a", 7));
+        rig.node.cancel("a");
+        rig.node.register(up("a", 7));
         rig.pass(600);
 
         assertThat(eureka.items()).containsExactly("DeleteStatusOverride a", "Register a");
@@ -117,10 +117,10 @@ class EurekaSenderTest {
 
     @Test
     void an_older_override_does_not_hide_a_newer_status_of_the_client() {
-        rig.register(up("a", 0));
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
-        rig.renew("a");
-        rig.register(up("a", 5).withStatus(InstanceStatus.DOWN));
+        rig.node.register(up("a", 0));
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.renew("a");
+        rig.node.register(up("a", 5).withStatus(InstanceStatus.DOWN));
         rig.pass(600);
 
         // After these items in this order, a Eureka server shows DOWN and keeps the override.
@@ -133,7 +133,7 @@ class EurekaSenderTest {
     void many_renewals_of_one_instance_are_one_heartbeat() {
         rig.registered("a");
         for (int i = 0; i < 10; i++) {
-            rig.renew("a");
+            rig.node.renew("a");
         }
         rig.pass(600);
         assertThat(eureka.items()).containsExactly("Heartbeat a");
@@ -170,7 +170,7 @@ class EurekaSenderTest {
 
     @Test
     void an_instance_that_is_gone_before_its_batch_is_sent_needs_no_item() {
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         // The change arrives through another node, which informs the server itself.
         rig.replica.cancel(key("a"), RequestOrigin.EUREKA_PEER);
         rig.pass(600);
@@ -180,7 +180,7 @@ class EurekaSenderTest {
     @Test
     void a_cancel_is_not_sent_if_the_instance_has_returned_through_another_node() {
         rig.registered("a");
-        rig.cancel("a");
+        rig.node.cancel("a");
         rig.replica.register(registered(up("a", 9)), RequestOrigin.EUREKA_PEER);
         rig.pass(600);
         assertThat(eureka.items()).isEmpty();
@@ -190,7 +190,7 @@ class EurekaSenderTest {
     void a_renewal_that_the_server_answers_404_is_followed_by_the_registration() {
         rig.registered("a");
         eureka.answersItem(404);
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(1_100);
 
         assertThat(eureka.items()).containsExactly("Heartbeat a", "Register a");
@@ -202,10 +202,10 @@ class EurekaSenderTest {
         rig.registered("a");
         eureka.answersConflict(
                 claiming(up("a", 9).withStatus(InstanceStatus.OUT_OF_SERVICE), InstanceStatus.OUT_OF_SERVICE));
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
 
-        var held = rig.held("a");
+        var held = rig.node.shown("a");
         assertThat(held.encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
         assertThat(held.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         rig.pass(2_000);
@@ -215,14 +215,14 @@ class EurekaSenderTest {
 
     @Test
     void an_equal_or_older_copy_of_a_conflict_is_ignored() {
-        rig.register(up("a", 5));
+        rig.node.register(up("a", 5));
         rig.pass(600);
         for (long dirty : new long[] {5, 4}) {
             eureka.answersConflict(registered(up("a", dirty).withStatus(InstanceStatus.DOWN)));
-            rig.renew("a");
+            rig.node.renew("a");
             rig.pass(600);
         }
-        assertThat(rig.held("a").status()).isEqualTo(InstanceStatus.UP);
+        assertThat(rig.node.shown("a").status()).isEqualTo(InstanceStatus.UP);
         assertThat(rig.view().counters()).containsEntry("conflictsIgnored", 2L);
     }
 
@@ -230,13 +230,13 @@ class EurekaSenderTest {
     void a_conflict_about_another_instance_or_without_a_copy_is_ignored() {
         rig.registered("a", "b");
         eureka.answersConflict(registered(up("b", 9)));
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
         eureka.answersItem(409);
-        rig.renew("a");
+        rig.node.renew("a");
         rig.pass(600);
 
-        assertThat(rig.held("b").encoded().lastDirtyTimestamp()).isEqualTo(START);
+        assertThat(rig.node.shown("b").encoded().lastDirtyTimestamp()).isEqualTo(START);
         assertThat(rig.view().counters()).containsEntry("conflictsIgnored", 2L);
     }
 
@@ -244,10 +244,10 @@ class EurekaSenderTest {
     void failures_of_other_items_are_counted_and_not_retried() {
         rig.registered("a");
         eureka.answersItem(404);
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         rig.pass(600);
         eureka.answersItem(500);
-        rig.cancel("a");
+        rig.node.cancel("a");
         rig.pass(2_000);
 
         assertThat(eureka.items()).containsExactly("StatusUpdate a", "Cancel a");
@@ -259,7 +259,7 @@ class EurekaSenderTest {
     @Test
     void a_node_without_eureka_servers_queues_nothing() {
         rig.peers.peers(Set.of());
-        rig.register(up("a", 0));
+        rig.node.register(up("a", 0));
         rig.pass(600);
         assertThat(eureka.items()).isEmpty();
         assertThat(rig.peers.views()).isEqualTo(List.of());

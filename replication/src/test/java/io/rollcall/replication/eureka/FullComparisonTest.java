@@ -32,7 +32,9 @@ class FullComparisonTest {
     }
 
     private boolean onlyThroughPeers(String id) {
-        return rig.replica.leases().isRenewedOnlyByEurekaPeers(rig.held(id).lease());
+        return rig.replica
+                .leases()
+                .isRenewedOnlyByEurekaPeers(rig.node.shown(id).lease());
     }
 
     @Test
@@ -44,7 +46,7 @@ class FullComparisonTest {
         assertThat(rig.peers.haveCompared()).isFalse();
         compare();
 
-        assertThat(rig.held("theirs").overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(rig.node.shown("theirs").overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(onlyThroughPeers("theirs")).isTrue();
         rig.pass(2_000);
         assertThat(eureka.items()).isEmpty();
@@ -65,10 +67,10 @@ class FullComparisonTest {
     @Test
     void instances_outside_public_are_sent_neither_by_a_comparison_nor_as_a_change() {
         Namespace dev = new Namespace("dev");
-        rig.register(dev.stored(up("before", 0)));
-        rig.register(up("public", 0));
+        rig.node.register(dev.stored(up("before", 0)));
+        rig.node.register(up("public", 0));
         compare();
-        rig.register(dev.stored(up("after", 0)));
+        rig.node.register(dev.stored(up("after", 0)));
         rig.pass(2_000);
 
         assertThat(eureka.items()).containsExactly("Register public");
@@ -76,18 +78,18 @@ class FullComparisonTest {
 
     @Test
     void the_newer_registration_wins_in_both_directions() {
-        rig.register(up("ours", 9));
-        rig.register(up("theirs", 0));
+        rig.node.register(up("ours", 9));
+        rig.node.register(up("theirs", 0));
         eureka.held.put(OLD, List.of(registered(up("ours", 0)), registered(up("theirs", 9))));
         compare();
 
-        assertThat(rig.held("theirs").encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
+        assertThat(rig.node.shown("theirs").encoded().lastDirtyTimestamp()).isEqualTo(START + 9);
         assertThat(eureka.items()).contains("Register ours").doesNotContain("Register theirs");
     }
 
     @Test
     void an_instance_replaced_by_a_persistent_entry_is_not_cancelled_there_and_does_not_return() {
-        rig.register(up("moved", 0));
+        rig.node.register(up("moved", 0));
         rig.replica.supersede(key("moved"));
         eureka.held.put(OLD, List.of(registered(up("moved", 0))));
         compare();
@@ -98,8 +100,8 @@ class FullComparisonTest {
 
     @Test
     void an_instance_cancelled_here_is_cancelled_there_and_does_not_return() {
-        rig.register(up("gone", 0));
-        rig.cancel("gone");
+        rig.node.register(up("gone", 0));
+        rig.node.cancel("gone");
         eureka.held.put(OLD, List.of(registered(up("gone", 0))));
         compare();
 
@@ -109,7 +111,7 @@ class FullComparisonTest {
 
     @Test
     void a_possibly_outdated_answer_does_not_restore_an_evicted_instance() {
-        rig.register(up("silent", 0));
+        rig.node.register(up("silent", 0));
         rig.pass(100_000);
         eureka.held.put(OLD, List.of(registered(up("silent", 0))));
         compare();
@@ -124,9 +126,9 @@ class FullComparisonTest {
 
     @Test
     void an_override_that_differs_is_sent_again() {
-        rig.register(up("a", 0));
-        rig.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
-        rig.register(up("b", 0));
+        rig.node.register(up("a", 0));
+        rig.node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
+        rig.node.register(up("b", 0));
         eureka.held.put(
                 OLD,
                 List.of(
@@ -160,20 +162,20 @@ class FullComparisonTest {
 
     @Test
     void a_server_is_compared_again_after_a_long_outage() {
-        rig.register(up("gone", 0));
-        rig.register(up("kept", 0));
+        rig.node.register(up("gone", 0));
+        rig.node.register(up("kept", 0));
         compare();
         eureka.answers(new EurekaReply.Unreachable("down"), 200);
-        rig.cancel("gone");
+        rig.node.cancel("gone");
         for (int i = 0; i < 5; i++) {
-            rig.renew("kept");
+            rig.node.renew("kept");
             rig.pass(20_000);
         }
         assertThat(eureka.reads).isEqualTo(1);
         eureka.held.put(OLD, List.of(registered(up("gone", 0)), registered(up("kept", 0))));
         eureka.backOnline();
         eureka.forget();
-        rig.renew("kept");
+        rig.node.renew("kept");
         rig.pass(40_000);
 
         assertThat(eureka.reads).isEqualTo(2);
@@ -185,7 +187,7 @@ class FullComparisonTest {
         eureka.held.put(OLD, List.of(registered(up("mover", 0))));
         compare();
         assertThat(onlyThroughPeers("mover")).isTrue();
-        rig.renew("mover");
+        rig.node.renew("mover");
         assertThat(onlyThroughPeers("mover")).isFalse();
 
         IntStream.range(0, 4).forEach(i -> {

@@ -4,35 +4,26 @@ import static io.rollcall.replication.InstanceFixtures.START;
 import static io.rollcall.replication.InstanceFixtures.key;
 
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.record.DigestKey;
-import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.request.RequestOutcome;
-import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 
 /** A node with Eureka servers, single-threaded and with a simulated clock. */
 final class Rig {
     static final PeerAddress OLD = new PeerAddress("http://old-1:8761/eureka/");
-    private static final Duration TICK = Duration.ofMillis(200);
 
-    final ManualLoop loop = new ManualLoop();
-    final Replica replica;
+    final TestNode node = new TestNode();
+    final ManualLoop loop = node.time;
+    final Replica replica = node.replica;
     final ScriptedEureka eureka = new ScriptedEureka(this);
     final EurekaPeers peers;
 
@@ -41,11 +32,9 @@ final class Rig {
     }
 
     Rig(EurekaPeerSettings settings) {
-        loop.timeOfDay(Instant.ofEpochMilli(START));
-        replica = new Replica(
-                new NodeId("a", START), ReplicaSettings.DEFAULT, loop, loop::nanos, new DigestKey(1, 2), change -> {});
+
         peers = new EurekaPeers(replica, eureka, loop, new SplittableRandom(7), settings);
-        loop.after(TICK, this::tick);
+        loop.after(TestNode.TICK, this::tick);
     }
 
     /** Creates a rig that has completed the comparison with one empty Eureka server. */
@@ -63,7 +52,7 @@ final class Rig {
 
     private void tick() {
         replica.tick();
-        loop.after(TICK, this::tick);
+        loop.after(TestNode.TICK, this::tick);
     }
 
     long millis() {
@@ -80,32 +69,8 @@ final class Rig {
         return InstanceFixtures.up(id).withLastDirtyTimestamp(START + dirty);
     }
 
-    void register(Instance instance) {
-        replica.register(Instances.registered(instance), RequestOrigin.CLIENT);
-    }
-
-    RequestOutcome renew(String id) {
-        return replica.renew(key(id), OptionalLong.empty(), null, RequestOrigin.CLIENT);
-    }
-
-    void cancel(String id) {
-        replica.cancel(key(id), RequestOrigin.CLIENT);
-    }
-
-    void setStatus(String id, InstanceStatus status) {
-        replica.setStatus(key(id), status, OptionalLong.empty(), RequestOrigin.CLIENT);
-    }
-
-    void clearStatus(String id, InstanceStatus status) {
-        replica.clearStatus(key(id), status, OptionalLong.empty(), RequestOrigin.CLIENT);
-    }
-
     void putMetadata(String id, String name, String value) {
         replica.putMetadata(key(id), Map.of(name, value), RequestOrigin.CLIENT);
-    }
-
-    LiveInstance held(String id) {
-        return Objects.requireNonNull(replica.get(key(id)), () -> id + " is not here");
     }
 
     EurekaPeerView view() {
@@ -117,7 +82,7 @@ final class Rig {
     /** Registers instances and waits until the server has them. */
     void registered(String... ids) {
         for (String id : ids) {
-            register(up(id, 0));
+            node.register(up(id, 0));
         }
         pass(600);
         eureka.forget();
@@ -127,7 +92,7 @@ final class Rig {
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             ids.add("i" + i);
-            register(up("i" + i, 0));
+            node.register(up("i" + i, 0));
         }
         return ids;
     }

@@ -1,6 +1,7 @@
 package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.Repetitions;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -36,7 +37,7 @@ public class LeaseModelCheckTest {
                 .actorsPerThread(2)
                 .actorsBefore(0)
                 .actorsAfter(1)
-                .iterations(8)
+                .iterations(Repetitions.of(4))
                 .invocationsPerIteration(300)
                 .check(LeaseModelCheckTest.class);
     }

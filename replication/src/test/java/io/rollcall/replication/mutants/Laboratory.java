@@ -1,6 +1,7 @@
 package io.rollcall.replication.mutants;
 
 import io.rollcall.replication.sim.Bias;
+import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -20,14 +21,18 @@ import javax.tools.ToolProvider;
  * Compiles the patched files of a mutant, and runs the simulator with them in front of all else on the class
  * path: in a process of its own, which may go round for ever.
  */
-final class Laboratory {
+final class Laboratory implements Closeable {
     static final Path SOURCES = Path.of("src/main/java/io/rollcall/replication");
     private static final String SIMULATOR = "io.rollcall.replication.sim.scenario.FirstFailure";
     private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
     private static final Path LAUNCHER = Path.of(System.getProperty("java.home"), "bin", "java");
 
     private final Path work;
     private final long mostSeconds;
+
+    /** Shared by all compilations, because it keeps the jars of the class path open. Guarded by this. */
+    private final StandardJavaFileManager manager = COMPILER.getStandardFileManager(null, null, null);
 
     Laboratory(Path work, long mostSeconds) {
         this.work = work;
@@ -84,7 +89,7 @@ final class Laboratory {
         }
     }
 
-    Path compile(String name, Mutant mutant) throws IOException {
+    synchronized Path compile(String name, Mutant mutant) throws IOException {
         Path copies = work.resolve(name).resolve("java");
         Path classes = Files.createDirectories(work.resolve(name).resolve("classes"));
         List<Path> files = new ArrayList<>();
@@ -96,28 +101,11 @@ final class Laboratory {
         if (files.isEmpty()) {
             return classes;
         }
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter complaints = new StringWriter();
-        try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
-            boolean compiled = compiler.getTask(
-                            complaints,
-                            manager,
-                            null,
-                            List.of(
-                                    "-proc:none",
-                                    "-nowarn",
-                                    "--release",
-                                    "17",
-                                    "-cp",
-                                    CLASS_PATH,
-                                    "-d",
-                                    classes.toString()),
-                            null,
-                            manager.getJavaFileObjectsFromPaths(files))
-                    .call();
-            if (!compiled) {
-                throw new IllegalStateException("it does not compile: " + complaints);
-            }
+        List<String> options = List.of("-proc:none", "-nowarn", "-cp", CLASS_PATH, "-d", classes.toString());
+        if (!COMPILER.getTask(complaints, manager, null, options, null, manager.getJavaFileObjectsFromPaths(files))
+                .call()) {
+            throw new IllegalStateException("it does not compile: " + complaints);
         }
         return classes;
     }
@@ -159,6 +147,11 @@ final class Laboratory {
             throw new IllegalStateException("its process broke down, see " + errors);
         }
         return Optional.empty();
+    }
+
+    @Override
+    public void close() throws IOException {
+        manager.close();
     }
 
     private record Broken(long seed, String rule) {}

@@ -27,9 +27,10 @@ class MutantsTest {
 
     @Test
     void every_mutant_compiles(@TempDir Path work) throws IOException {
-        Laboratory laboratory = new Laboratory(work, MOST_SECONDS);
-        for (Mutant mutant : PlantedFaults.all()) {
-            assertThat(laboratory.compile(mutant.name(), mutant)).isNotEmptyDirectory();
+        try (Laboratory laboratory = new Laboratory(work, MOST_SECONDS)) {
+            for (Mutant mutant : PlantedFaults.all()) {
+                assertThat(laboratory.compile(mutant.name(), mutant)).isNotEmptyDirectory();
+            }
         }
     }
 
@@ -43,7 +44,7 @@ class MutantsTest {
         Laboratory laboratory = new Laboratory(Files.createDirectories(Path.of("target/mutants")), MOST_SECONDS);
         List<Laboratory.Finding> findings = new ArrayList<>();
         ExecutorService runners = Executors.newFixedThreadPool(AT_ONCE);
-        try {
+        try (laboratory) {
             List<Future<Laboratory.Finding>> running = new ArrayList<>();
             for (Mutant mutant : mutants) {
                 running.add(runners.submit(() -> laboratory.examine(mutant)));

@@ -2,7 +2,6 @@ package io.rollcall.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
@@ -62,13 +61,13 @@ class OutboxTest {
     @Test
     void a_batch_of_hashes_fits_into_a_message_when_the_peer_asks_for_all_contents() {
         List<InstanceKey> keys = new ArrayList<>();
+        EncodedInstance large =
+                EncodedInstance.of(Instances.up("ORDERS", "i").withMetadata(Map.of("a", "x".repeat(500_000))));
+        Version version = new Version(1, 1, false, 0, false, large.contentHash(), SELF);
         for (int seq = 1; seq <= 40; seq++) {
-            Instance large = Instances.up("ORDERS", "i" + seq).withMetadata(Map.of("a", "x".repeat(500_000)));
-            EncodedInstance encoded = EncodedInstance.of(large);
-            Version version = new Version(1, 1, false, 0, false, encoded.contentHash(), SELF);
-            outbox.offer(new Outbox.Write(
-                    new InstanceRecord(large.key(), version, encoded, null, new Dot(SELF, seq)), true, 0));
-            keys.add(large.key());
+            InstanceKey key = new InstanceKey("ORDERS", "i" + seq);
+            outbox.offer(new Outbox.Write(new InstanceRecord(key, version, large, null, new Dot(SELF, seq)), true, 0));
+            keys.add(key);
         }
         outbox.take();
 

@@ -22,19 +22,21 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A replica whose time is moved by hand, ticked as a node ticks it. */
 public final class TestNode {
     public static final Duration TICK = Duration.ofMillis(200);
+    private static final Duration RARE_TICK = Duration.ofSeconds(1);
 
     /** Its time of day can be set apart from the monotonic time. */
     public final ManualLoop time = new ManualLoop();
 
-    public final List<LiveInstance> changes = new CopyOnWriteArrayList<>();
+    public final List<LiveInstance> changes = Collections.synchronizedList(new ArrayList<>());
     public final PersistentKeysFake persistentKeys = new PersistentKeysFake();
     public final Replica replica;
 
@@ -143,12 +145,13 @@ public final class TestNode {
         return changes.get(changes.size() - 1);
     }
 
-    /** Lets time pass, with ticks. */
+    /** Lets time pass, with ticks. Before the last second they are rare, as on a busy node, because that is faster. */
     public void pass(Duration time) {
         Duration left = time;
         while (left.compareTo(TICK) > 0) {
-            step(TICK);
-            left = left.minus(TICK);
+            Duration step = left.toSeconds() > 1 ? RARE_TICK : TICK;
+            step(step);
+            left = left.minus(step);
         }
         step(left);
     }

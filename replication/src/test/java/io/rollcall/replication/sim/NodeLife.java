@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One run of a node, with the production code in it. */
 public final class NodeLife {
@@ -152,6 +154,11 @@ public final class NodeLife {
 
     public Replica replica() {
         return replica;
+    }
+
+    /** Returns the record of an instance, live or a tombstone; null if there is none. */
+    public @Nullable InstanceRecord record(InstanceKey key) {
+        return replica.parts().state.table().instance(key);
     }
 
     public PeerReplicator replicator() {

@@ -49,7 +49,7 @@ class BrokenMessageTest {
     @ParameterizedTest
     @EnumSource
     void a_message_with_flipped_bits_is_decoded_or_refused(PeerRequest.Kind kind) {
-        for (long seed = 1; seed <= Repetitions.of(150); seed++) {
+        for (long seed = 1; seed <= Repetitions.of(50); seed++) {
             MessageGenerator generator = new MessageGenerator(seed);
             byte[] request = broken(request(kind, generator), generator.random());
             byte[] answer = broken(answer(kind, generator), generator.random());

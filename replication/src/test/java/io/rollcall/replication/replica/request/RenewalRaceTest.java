@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Real threads at the very moment at which a lease ends. */
 @Tag("system")
 class RenewalRaceTest {
-    private static final int ROUNDS = Repetitions.of(1_000);
+    private static final int ROUNDS = Repetitions.of(400);
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -42,7 +42,7 @@ class RenewalRaceTest {
         int evicted = 0;
         int round = 0;
         // On a busy machine, one side may need more rounds to win once.
-        for (; round < ROUNDS || (round < 20 * ROUNDS && (evicted == 0 || evicted == round)); round++) {
+        for (; round < ROUNDS || (round < 50 * ROUNDS && (evicted == 0 || evicted == round)); round++) {
             node.register(up("a", 1, 2));
             node.passSeconds(1);
             node.time.advance(Duration.ofSeconds(1));

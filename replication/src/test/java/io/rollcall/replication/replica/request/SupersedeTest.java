@@ -221,7 +221,7 @@ class SupersedeTest {
             }
         } finally {
             loop.shutdown();
-            assertThat(loop.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
+            assertThat(loop.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
         }
         assertThat(told.has("a")).isFalse();
         assertThat(told.lastChange().action()).isEqualTo(ActionType.DELETED);

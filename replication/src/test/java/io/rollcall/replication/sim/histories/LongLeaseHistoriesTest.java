@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** An instance with a lease that outlasts tombstones and orphans, and that does not renew. */
 class LongLeaseHistoriesTest {
-    private static final int LEASE = 1_800;
+    private static final int LEASE = 900;
     private static final int TOMBSTONE = (int) SimSettings.TOMBSTONE_TTL.toSeconds();
 
     private final Story story = Story.of(
@@ -57,10 +57,10 @@ class LongLeaseHistoriesTest {
     void restarts_of_all_nodes_neither_end_nor_extend_its_lease() {
         register();
         story.machines().forEach(this::restart);
-        assertListedFor(1_200);
+        assertListedFor(660);
         story.machines().forEach(this::restart);
 
-        assertListedFor(LEASE - 1_200 - 6 * 20 - 10);
+        assertListedFor(LEASE - 660 - 6 * 20 - 10);
 
         story.pass(20);
         assertThat(story.shownNowhere("stork")).isTrue();

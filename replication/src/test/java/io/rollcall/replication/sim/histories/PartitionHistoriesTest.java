@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 class PartitionHistoriesTest {
     private static final int ORPHANED_AFTER =
             (int) FleetClient.LEASE.plus(SimSettings.ORPHAN_TTL).plusSeconds(20).toSeconds();
+    private static final int RETIRED_AFTER = ORPHANED_AFTER + (int) SimSettings.TOMBSTONE_TTL.toSeconds() + 60;
+
     private static final String[] IDS =
             IntStream.range(0, 10).mapToObj(number -> "i" + number).toArray(String[]::new);
 
@@ -49,7 +51,7 @@ class PartitionHistoriesTest {
 
     @Test
     void nor_does_one_in_which_the_tombstones_of_the_orphans_were_forgotten_too() {
-        Story story = apart(ORPHANED_AFTER + (int) SimSettings.TOMBSTONE_TTL.toSeconds() + 60);
+        Story story = apart(RETIRED_AFTER);
         assertThat(story.replica(story.machine(1)).protocol().records()).isEmpty();
 
         for (int tenths = 0; tenths < 250; tenths++) {
@@ -94,10 +96,10 @@ class PartitionHistoriesTest {
         story.pass(2);
         // Its client uses another node, so that no record refers to the frozen node any more. After both retention
         // times, the frozen node is retired.
-        frozen.standStill(Duration.ofMinutes(25));
+        frozen.standStill(Duration.ofSeconds(RETIRED_AFTER));
         story.pass(10);
         assertThat(story.renew(story.machine(0), "k")).isEqualTo(RequestOutcome.DONE);
-        story.passRenewing(1_480, story.machine(0), "k", "other");
+        story.passRenewing(RETIRED_AFTER - 20, story.machine(0), "k", "other");
         assertThat(story.count(story.machine(0), ReplicationCounter.RETIRED)).isPositive();
         assertThat(story.count(story.machine(1), ReplicationCounter.RETIRED)).isPositive();
 
@@ -125,7 +127,7 @@ class PartitionHistoriesTest {
         late.fail();
         dying.crash();
         story.network.heal();
-        story.pass(1_500);
+        story.pass(RETIRED_AFTER);
         assertThat(story.count(story.machine(1), ReplicationCounter.RETIRED)).isPositive();
         assertThat(story.shownNowhere("k")).isTrue();
 

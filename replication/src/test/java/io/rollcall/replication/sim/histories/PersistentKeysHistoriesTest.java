@@ -113,13 +113,14 @@ class PersistentKeysHistoriesTest {
 
     @Test
     void a_note_reaches_all_nodes_and_stays_as_long_as_its_entry() {
-        Story story = Story.of(3, SimSettings.PRODUCTION);
+        int orphaned = (int) SimSettings.ORPHAN_TTL.toSeconds() + 60;
+        Story story = Story.of(3);
         story.machines().forEach(machine -> machine.keep(key("k")));
         story.replica(story.machine(1)).note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
         isNotedEverywhere(story, "k", InstanceStatus.DOWN);
 
-        story.pass(40 * 60);
+        story.pass(orphaned);
         isNotedEverywhere(story, "k", InstanceStatus.DOWN);
         story.machine(2).crash();
         story.pass(5);
@@ -131,9 +132,9 @@ class PersistentKeysHistoriesTest {
         story.allAgree();
 
         story.machines().forEach(machine -> machine.keepNoMore(key("k")));
-        story.pass(40 * 60);
+        story.pass(orphaned);
         isNotedEverywhere(story, "k", null);
-        story.pass(20 * 60);
+        story.pass((int) SimSettings.TOMBSTONE_TTL.toSeconds());
         assertThat(story.replica(story.machine(0)).protocol().records()).isEmpty();
         story.allAgree();
     }

@@ -11,6 +11,8 @@ import io.rollcall.replication.wire.PeerRequest.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pulls and full syncs that are interrupted by other events. */
 class PullHistoriesTest {
@@ -61,20 +63,13 @@ class PullHistoriesTest {
         story.allAgree();
     }
 
-    @Test
-    void a_late_push_never_raises_the_dead_whichever_part_of_a_full_sync_it_follows() {
-        int parts = fullSyncWithLatePush(Integer.MAX_VALUE, false);
+    @ParameterizedTest(name = "a second peer continues the sync: {0}")
+    @ValueSource(booleans = {false, true})
+    void a_late_push_revives_nothing_whichever_part_of_a_full_sync_it_follows(boolean interrupted) {
+        int parts = fullSyncWithLatePush(Integer.MAX_VALUE, interrupted);
         assertThat(parts).as("parts of the full sync").isGreaterThan(4);
         for (int part = 0; part <= parts; part++) {
-            fullSyncWithLatePush(part, false);
-        }
-    }
-
-    @Test
-    void a_late_push_revives_nothing_when_a_second_peer_continues_the_sync() {
-        int parts = fullSyncWithLatePush(Integer.MAX_VALUE, true);
-        for (int part = 0; part <= parts; part++) {
-            fullSyncWithLatePush(part, true);
+            fullSyncWithLatePush(part, interrupted);
         }
     }
 

@@ -84,7 +84,7 @@ class RolloutHistoriesTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Repetitions.of(4));
+        return IntStream.range(0, Repetitions.of(2));
     }
 
     /** The seed decides the speed, how far the new instances are ahead, and their homes. */

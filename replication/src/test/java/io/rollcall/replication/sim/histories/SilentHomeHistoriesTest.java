@@ -35,10 +35,6 @@ class SilentHomeHistoriesTest {
         story.pass(5);
     }
 
-    private void goDark() {
-        home.goDark();
-    }
-
     /** Lets time pass, and requires at every moment that both other nodes list the instance. */
     private void passListed(double seconds, String id) {
         for (double passed = 0; passed < seconds; passed += 0.25) {
@@ -67,7 +63,7 @@ class SilentHomeHistoriesTest {
     @Test
     void instances_of_a_host_that_lost_power_stay_listed_for_the_set_time() {
         register("k");
-        goDark();
+        home.goDark();
 
         passListed(HELD - 2, "k");
         story.pass(5);
@@ -119,7 +115,7 @@ class SilentHomeHistoriesTest {
     @Test
     void a_client_that_waited_keeps_its_instance_when_it_renews_at_another_node() {
         register("k", "dead", "cancelled");
-        goDark();
+        home.goDark();
         passListed(180, "k");
 
         assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
@@ -142,7 +138,7 @@ class SilentHomeHistoriesTest {
         assertThat(story.renew(home, "k")).isEqualTo(RequestOutcome.DONE);
         story.pass(2);
         assertThat(story.home(other, "k")).isEqualTo("n1");
-        goDark();
+        home.goDark();
 
         passListed(180, "k");
         assertThat(story.shownNowhere("dead")).isTrue();
@@ -156,7 +152,7 @@ class SilentHomeHistoriesTest {
     @Test
     void nodes_that_start_while_the_home_is_silent_list_its_instances_from_the_beginning() {
         register("k");
-        goDark();
+        home.goDark();
         passListed(100, "k");
 
         restart(story, one);
@@ -173,7 +169,7 @@ class SilentHomeHistoriesTest {
     void a_node_that_has_no_link_to_the_home_lists_what_the_others_list() {
         linkOnly(other, one);
         register("k");
-        goDark();
+        home.goDark();
 
         passListed(HELD - 2, "k");
         story.pass(5);
@@ -186,7 +182,7 @@ class SilentHomeHistoriesTest {
         linkOnly(other, one);
         linkOnly(one, other);
         register("k");
-        goDark();
+        home.goDark();
 
         story.pass(LEASE + 3);
 
@@ -248,7 +244,7 @@ class SilentHomeHistoriesTest {
         register("k");
         story.register(one, "m", Story.START, "hello");
         story.pass(2);
-        goDark();
+        home.goDark();
         story.pass(60);
         one.goDark();
 
@@ -264,7 +260,7 @@ class SilentHomeHistoriesTest {
     @Test
     void an_operator_hides_at_one_node_what_all_hold_and_it_stays_hidden() {
         register("k");
-        goDark();
+        home.goDark();
         passListed(100, "k");
         List<Protection.SilentHome> held = story.replica(other).protection().silentHomes();
         assertThat(held).singleElement().satisfies(silent -> {
@@ -298,14 +294,14 @@ class SilentHomeHistoriesTest {
         story.passRenewing(20, home, "k");
         assertThat(story.shownEverywhere("k")).isTrue();
 
-        goDark();
+        home.goDark();
         passListed(HELD - 2, "k");
     }
 
     @Test
     void a_watcher_of_a_held_instance_is_notified_at_any_node_when_it_is_hidden() {
         register("k");
-        goDark();
+        home.goDark();
         story.pass(100);
         List<ReaderPosition> standing = new ArrayList<>();
         story.replica(one).readLocked(moment -> standing.add(moment.position()));
@@ -328,7 +324,7 @@ class SilentHomeHistoriesTest {
     void a_held_instance_is_removed_as_an_orphan_only_after_the_hold() {
         InstanceKey key = key("k");
         register("k");
-        goDark();
+        home.goDark();
         int orphaned = HELD + (int) SimSettings.ORPHAN_TTL.toSeconds();
 
         story.pass(orphaned - 5);

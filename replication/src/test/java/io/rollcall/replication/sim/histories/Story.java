@@ -19,7 +19,6 @@ import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
-import io.rollcall.replication.sim.rules.Inspection;
 import io.rollcall.replication.sim.rules.Referee;
 import io.rollcall.replication.sim.rules.WriteLog;
 import java.util.ArrayList;
@@ -148,7 +147,7 @@ final class Story {
     /** Returns the name of the instance's home, as {@code machine} knows it. */
     @Nullable
     String home(Machine machine, String id) {
-        InstanceRecord held = Inspection.instance(Objects.requireNonNull(machine.life()), key(id));
+        InstanceRecord held = Objects.requireNonNull(machine.life()).record(key(id));
         return held == null ? null : held.version().home().name();
     }
 

@@ -9,20 +9,14 @@ import io.rollcall.replication.wire.PeerRequest.Kind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Homes that die or move during other events at clients and nodes. */
 class TakeOverHistoriesTest {
-    @Test
-    void a_cancel_is_not_lost_to_a_take_over_that_it_crosses() {
-        takeOverCrossedByCancel(Duration.ZERO);
-    }
-
-    @Test
-    void nor_where_the_clock_of_the_node_that_cancels_is_behind() {
-        takeOverCrossedByCancel(Duration.ofMinutes(-1));
-    }
-
-    private static void takeOverCrossedByCancel(Duration clockAhead) {
+    @ParameterizedTest(name = "the clock of the node that cancels is ahead by {0}")
+    @ValueSource(strings = {"PT0S", "PT-1M"})
+    void a_cancel_is_not_lost_to_a_take_over_that_it_crosses(Duration clockAhead) {
         Story story = Story.of(3);
         story.machine(2).setWallAhead(clockAhead);
         Machine home = story.machine(0);

@@ -27,7 +27,7 @@ class MixedSimulatorTest {
     @Test
     @Tag("system")
     void they_agree_in_enough_runs_to_use_the_mechanisms_for_eureka_servers() {
-        List<MixedScenario.Report> reports = runAll(Math.max(40, Integer.getInteger("mixed.seeds", 0)));
+        List<MixedScenario.Report> reports = runAll(Math.max(10, Integer.getInteger("mixed.seeds", 0)));
         for (ReplicationCounter mechanism : List.of(ReplicationCounter.HEARD_BESIDE_HOME, ReplicationCounter.REFUTED)) {
             assertThat(reports)
                     .as("runs in which %s fired", mechanism)

@@ -84,7 +84,7 @@ public final class Referee implements Kernel.Observer {
     /** Whether the node on this machine is the home of the client's instance. */
     public boolean isHome(Machine machine, FleetClient client) {
         NodeLife life = machine.life();
-        InstanceRecord held = life == null ? null : Inspection.instance(life, client.key());
+        InstanceRecord held = life == null ? null : life.record(client.key());
         return life != null
                 && held != null
                 && held.version().home().equals(life.replica().self());
@@ -183,10 +183,10 @@ public final class Referee implements Kernel.Observer {
             boolean lost = lives().stream()
                     .noneMatch(life -> life.replica().protocol().vector().covers(cancel.dot()));
             boolean beaten = lives().stream()
-                    .map(life -> Inspection.instance(life, client.key()))
+                    .map(life -> life.record(client.key()))
                     .anyMatch(held -> held != null && held.isNewerThan(cancel) && held.isLive());
             boolean apart = lives().stream()
-                    .map(life -> Inspection.instance(life, client.key()))
+                    .map(life -> life.record(client.key()))
                     .anyMatch(held -> held != null && log.hadNotMet(cancel, held, kernel.now() - tombstoneTtl));
             if (lost || beaten || apart) {
                 continue;
@@ -309,7 +309,7 @@ public final class Referee implements Kernel.Observer {
     public void keptElsewhere(List<InstanceKey> keys, @Nullable InstanceStatus note) {
         for (InstanceKey key : keys) {
             for (NodeLife life : lives()) {
-                InstanceRecord held = Inspection.instance(life, key);
+                InstanceRecord held = life.record(key);
                 InstanceStatus noted = life.replica().noted(key);
                 if ((held != null && held.isLive())
                         || noted != note
@@ -361,7 +361,7 @@ public final class Referee implements Kernel.Observer {
     }
 
     private static String held(NodeLife life, FleetClient client) {
-        return WriteLog.describe(Inspection.instance(life, client.key()));
+        return WriteLog.describe(life.record(client.key()));
     }
 
     private RuleBroken broken(Rule rule, FleetClient client, String what) {

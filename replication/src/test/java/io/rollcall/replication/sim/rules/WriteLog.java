@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Vector;
@@ -94,7 +93,7 @@ public final class WriteLog {
             for (RegistryRecord written : writes.getValue()) {
                 Dot dot = written.dot();
                 if (vector.covers(dot)
-                        && (mine == null || isNewer(written, mine))
+                        && (mine == null || written.isNewerThan(mine))
                         && !wasCollected(written, writes.getValue(), collected)
                         && !wasRetired(written, writes.getValue(), retired)) {
                     return dot;
@@ -111,7 +110,7 @@ public final class WriteLog {
     private static boolean wasRetired(RegistryRecord written, List<RegistryRecord> all, Map<String, Long> retired) {
         return !retired.isEmpty()
                 && all.stream()
-                        .filter(other -> !isNewer(written, other))
+                        .filter(other -> !written.isNewerThan(other))
                         .map(other -> other.dot().writer())
                         .anyMatch(writer -> writer.incarnation() <= retired.getOrDefault(writer.name(), -1L));
     }
@@ -119,14 +118,8 @@ public final class WriteLog {
     private boolean wasCollected(RegistryRecord written, List<RegistryRecord> all, long before) {
         return all.stream()
                 .anyMatch(other -> !other.isLive()
-                        && !isNewer(written, other)
+                        && !written.isNewerThan(other)
                         && writtenAt.getOrDefault(other.dot(), before) <= before);
-    }
-
-    static boolean isNewer(RegistryRecord one, RegistryRecord other) {
-        return one instanceof InstanceRecord instance
-                ? instance.isNewerThan((InstanceRecord) other)
-                : ((OverrideRecord) one).isNewerThan((OverrideRecord) other);
     }
 
     /** Returns all writes for the key of this dot's record. */

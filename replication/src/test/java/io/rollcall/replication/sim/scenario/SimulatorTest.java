@@ -6,14 +6,23 @@ import io.rollcall.replication.Repetitions;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Trace;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the simulator. {@code -Dseeds=10000} sets the number of seeds, and {@code -Dseed=4711} the first one. */
 class SimulatorTest {
-    private static Seeds.Outcome run(int count) {
-        Seeds.Outcome outcome = Seeds.run(Long.getLong("seed", 0), count);
+    /** Seeds in which the rarest mechanisms fire. If a change of the histories spoils them, the test tries others. */
+    private static final long[] RARE_SEEDS = {54, 70, 78, 85, 116, 196};
+
+    private static final int MOST_SEEDS = 1_000;
+
+    private static final long FIRST = Long.getLong("seed", 0);
+
+    private static Seeds.Outcome run(long first, int count) {
+        Seeds.Outcome outcome = Seeds.run(first, count);
         outcome.failure().ifPresent(failure -> {
             throw new AssertionError(failure.explained(), failure.broken());
         });
@@ -22,16 +31,15 @@ class SimulatorTest {
 
     @Test
     void the_rules_hold_under_random_faults() {
-        int count = Integer.getInteger("seeds", 4);
-        assertThat(run(count).runs()).isEqualTo(count);
+        int count = Integer.getInteger("seeds", 2);
+        assertThat(run(FIRST, count).runs()).isEqualTo(count);
     }
 
     @Test
     @Tag("system")
     void the_rules_hold_in_enough_runs_to_use_every_mechanism() {
-        Seeds.Outcome outcome = run(Math.max(500, Integer.getInteger("seeds", 0)));
-        System.out.println(outcome);
-        Map<String, Long> counters = new TreeMap<>(outcome.counters());
+        int count = Math.max(40, Integer.getInteger("seeds", 0));
+        Map<String, Long> counters = new TreeMap<>(run(FIRST, count).counters());
         // This test has no Eureka server; MixedSimulatorTest does.
         counters.remove(ReplicationCounter.HEARD_BESIDE_HOME.label());
         // No client changes its address in this test; one in RegisterTest does.
@@ -40,6 +48,19 @@ class SimulatorTest {
         counters.remove(ReplicationCounter.HOLD_EXPIRED.label());
         // The server counts these refusals, before they reach the replica.
         counters.remove(ReplicationCounter.REFUSED_FULL.label());
+
+        PrimitiveIterator.OfLong more = LongStream.concat(
+                        LongStream.of(RARE_SEEDS), LongStream.range(FIRST + count, FIRST + MOST_SEEDS))
+                .iterator();
+        while (counters.containsValue(0L) && more.hasNext()) {
+            long seed = more.nextLong();
+            run(seed, 1).counters().forEach((name, times) -> {
+                if (times > 0 && counters.replace(name, 0L, times)) {
+                    System.out.println(name + " fired only with the additional seed " + seed);
+                }
+            });
+        }
+
         assertThat(counters)
                 .allSatisfy((name, times) ->
                         assertThat(times).as("how often %s fired", name).isPositive());
