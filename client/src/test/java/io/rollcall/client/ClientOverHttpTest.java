@@ -1,11 +1,13 @@
 package io.rollcall.client;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.delete;
 import static com.github.tomakehurst.wiremock.client.WireMock.deleteRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.matchingJsonPath;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.put;
@@ -19,23 +21,23 @@ import static io.rollcall.client.InstanceFixtures.json;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TlsMock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,30 +45,23 @@ import org.junit.jupiter.api.Test;
 /** The complete client with real threads and HTTP servers, in a few end-to-end scenarios. */
 class ClientOverHttpTest {
     private static final Duration LONG = Duration.ofMinutes(1);
-    private static final WireMockServer server = new WireMockServer(options());
-    private static final WireMockServer broken = new WireMockServer(options());
+
+    @AutoClose("stop")
+    private static final WireMockServer server =
+            new WireMockServer(TlsMock.options().gzipDisabled(true));
+
+    @AutoClose("stop")
+    private static final WireMockServer broken =
+            new WireMockServer(TlsMock.options().gzipDisabled(true));
 
     private static final Instance OWN = up("SHOP", "shop-1").withLease(new LeaseTerms(1, 3));
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
 
-    private static WireMockConfiguration options() {
-        return WireMockConfiguration.options()
-                .dynamicPort()
-                .bindAddress("127.0.0.1")
-                .gzipDisabled(true);
-    }
-
     @BeforeAll
     static void listen() {
         server.start();
         broken.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        server.stop();
-        broken.stop();
     }
 
     @BeforeEach
@@ -122,10 +117,10 @@ class ClientOverHttpTest {
     void a_client_registers_renews_and_registers_again_after_a_404() {
         try (RegistryClient client = RegistryClient.start(settings().build())) {
             client.awaitReady(LONG);
-            await().atMost(LONG).until(() -> client.counts().renewals() >= 1);
+            Eventually.until(() -> client.counts().renewals() >= 1);
 
             server.stubFor(put(anyUrl()).willReturn(aResponse().withStatus(404)));
-            await().atMost(LONG).until(() -> client.counts().registrations() >= 2);
+            Eventually.until(() -> client.counts().registrations() >= 2);
             server.verify(putRequestedFor(urlPathEqualTo("/eureka/apps/SHOP/shop-1")));
         }
     }
@@ -137,15 +132,14 @@ class ClientOverHttpTest {
             server.stubFor(get("/eureka/apps").willReturn(listing(full(TWO))));
             server.stubFor(get("/eureka/apps/delta").willReturn(listing(answer("UP_7_", deleted(TWO)))));
 
-            await().atMost(LONG).until(() -> client.application("ORDERS").equals(List.of(TWO)));
+            Eventually.until(() -> client.application("ORDERS").equals(List.of(TWO)));
             assertThat(client.counts().hashMismatches()).isPositive();
         }
     }
 
     @Test
     void a_failing_server_has_no_effect_while_another_works() {
-        broken.stubFor(com.github.tomakehurst.wiremock.client.WireMock.any(anyUrl())
-                .willReturn(aResponse().withStatus(503)));
+        broken.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(503)));
         ClientSettings settings =
                 settings().zone("near").serverOfZone("far", base(broken)).build();
         ClientSettings worse = ClientSettings.builder()
@@ -173,7 +167,7 @@ class ClientOverHttpTest {
                             .withStatus(200)
                             .withHeader("Content-Type", "text/html")
                             .withBody("<html>maintenance</html>")));
-            await().atMost(LONG).until(() -> client.freshness().stale());
+            Eventually.until(() -> client.freshness().stale());
             assertThat(client.application("ORDERS")).containsExactly(ONE, TWO);
             assertThatThrownBy(() -> client.refresh(LONG)).isInstanceOf(RegistryUnavailableException.class);
         }
@@ -188,9 +182,13 @@ class ClientOverHttpTest {
                 client.changeMetadata(Map.of("orders", Integer.toString(instances.size())), LONG);
                 seen.add("changed");
             });
-            await().atMost(LONG).until(() -> seen.contains("changed"));
-            client.refreshAsync().thenRun(() -> seen.add(Thread.currentThread().getName()));
-            await().atMost(LONG).until(() -> seen.contains("rollcall-client-callbacks"));
+            Eventually.until(() -> seen.contains("changed"));
+            // If the refresh ends before the action is attached, the action runs on the caller's thread.
+            Eventually.until(() -> client.refreshAsync()
+                    .handle((done, failure) -> Thread.currentThread().getName())
+                    .toCompletableFuture()
+                    .get()
+                    .equals("rollcall-client-callbacks"));
         }
     }
 
@@ -204,8 +202,7 @@ class ClientOverHttpTest {
             server.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(204)));
             client.changeMetadata(Map.of("a", "b"), LONG);
             server.verify(postRequestedFor(anyUrl())
-                    .withRequestBody(com.github.tomakehurst.wiremock.client.WireMock.matchingJsonPath(
-                            "$.instance[?(@.status == 'DOWN' && @.metadata.a == 'b')]")));
+                    .withRequestBody(matchingJsonPath("$.instance[?(@.status == 'DOWN' && @.metadata.a == 'b')]")));
         }
     }
 
@@ -219,7 +216,7 @@ class ClientOverHttpTest {
         client.close();
         assertThat(client.closeAsync().toCompletableFuture()).isNotNull();
 
-        await().atMost(LONG).until(() -> threads().isEmpty());
+        Eventually.until(() -> threads().isEmpty());
         assertThat(client.application("ORDERS")).hasSize(2);
         assertThatThrownBy(() -> client.refresh(LONG)).isInstanceOf(RegistryUnavailableException.class);
     }

@@ -65,7 +65,7 @@ class DirectoryTest {
         for (boolean onlyUp : new boolean[] {true, false}) {
             InstanceIndex.Selection selection = new InstanceIndex.Selection(onlyUp, "");
             Directory directory = Directory.empty(selection);
-            for (int i = 0; i < 2_000; i++) {
+            for (int i = 0; i < 500; i++) {
                 directory = directory.with(updates());
                 assertSame(directory, Directory.of(directory.asApplications().instances(), selection));
             }

@@ -57,7 +57,10 @@ class TlsServersTest {
     private ClientSettings.Builder settings(WireMockServer server) {
         return ClientSettings.builder()
                 .server("https://shop:s3cret@127.0.0.1:" + server.httpsPort() + "/eureka/")
-                .trust(authority.certificate());
+                .trust(authority.certificate())
+                .connectTimeout(Eventually.PATIENCE)
+                .requestTimeout(Eventually.PATIENCE)
+                .closeTimeout(Eventually.PATIENCE);
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.rollcall.client;
 
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -10,6 +9,7 @@ import io.rollcall.client.internal.http.HttpWatch;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -142,8 +142,8 @@ class WatchOverHttpTest {
     private static ClientSettings.Builder settings(Server... servers) {
         ClientSettings.Builder settings = ClientSettings.builder()
                 .maxBodyBytes(MAX_BODY)
-                .requestTimeout(Duration.ofSeconds(8))
-                .connectTimeout(Duration.ofSeconds(3));
+                .requestTimeout(LONG)
+                .connectTimeout(LONG);
         List.of(servers).forEach(server -> settings.server(server.base()));
         return settings;
     }
@@ -168,7 +168,7 @@ class WatchOverHttpTest {
         for (int i = 0; i < 10_000; i++) {
             WatchSignal signal = signals.poll(1, TimeUnit.MINUTES);
             if (!(signal instanceof WatchSignal.Heard)) {
-                return signal == null ? new WatchSignal.Broken("no signal within 20 s") : signal;
+                return signal == null ? new WatchSignal.Broken("no signal within a minute") : signal;
             }
         }
         throw new AssertionError("too many Heard signals");
@@ -178,7 +178,7 @@ class WatchOverHttpTest {
     void a_client_receives_each_change_and_resumes_at_another_server() throws Exception {
         Server one = streaming();
         Server other = streaming();
-        ClientSettings settings = ClientSettings.builder()
+        ClientSettings settings = settings()
                 .zone("near")
                 .serverOfZone("near", one.base())
                 .serverOfZone("far", other.base())
@@ -191,18 +191,18 @@ class WatchOverHttpTest {
             assertThat(client.isWatching()).isTrue();
 
             one.toSend.add(added("t2", up("ORDERS", "o-2")));
-            await().atMost(LONG).until(() -> client.application("ORDERS").size() == 2);
+            Eventually.until(() -> client.application("ORDERS").size() == 2);
 
             one.toSend.add("event: bye\ndata: {\"why\":\"closing\"}\n\n");
             one.toSend.add("END");
             other.toSend.add(removed("t3", "ORDERS", "o-1"));
-            await().atMost(LONG).until(() -> client.application("ORDERS").size() == 1);
+            Eventually.until(() -> client.application("ORDERS").size() == 1);
             assertThat(client.counts().resumedWatches()).isEqualTo(1);
         }
         assertThat(one.requests).containsExactly("GET /api/v1/watch text/event-stream");
         assertThat(other.requests).containsExactly("GET /api/v1/watch?since=t2 text/event-stream");
         // The client is closed: the server notices it when it writes.
-        await().atMost(LONG).until(() -> {
+        Eventually.until(() -> {
             other.toSend.add(": beat\n\n");
             return other.clientGone.get();
         });
@@ -265,7 +265,7 @@ class WatchOverHttpTest {
                 last = next(signals);
             }
             assertThat(last).isInstanceOf(WatchSignal.Unreadable.class);
-            await().atMost(LONG).until(() -> {
+            Eventually.until(() -> {
                 server.toSend.add(": beat\n\n");
                 return server.clientGone.get();
             });

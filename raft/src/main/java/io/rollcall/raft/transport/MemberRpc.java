@@ -184,12 +184,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
 
     /** Waits for the answer. */
     private <T> T ask(
-            RaftPeerId to,
-            MemberCall call,
-            MessageLite request,
-            Decoder<T> answer,
-            Duration within,
-            OlderCall<T> older)
+            RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer, Duration within, OlderCall<T> older)
             throws IOException {
         MemberLink link = link(to);
         if (link.isOlder()) {
@@ -220,11 +215,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     }
 
     private <T> T askServer(
-            RaftRpcRequestProto to,
-            MemberCall call,
-            MessageLite request,
-            Decoder<T> answer,
-            OlderCall<T> older)
+            RaftRpcRequestProto to, MemberCall call, MessageLite request, Decoder<T> answer, OlderCall<T> older)
             throws IOException {
         return ask(RaftPeerId.valueOf(to.getReplyId()), call, request, answer, Duration.ofSeconds(3), older);
     }

@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
@@ -32,13 +31,16 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Gzip;
+import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -54,11 +56,8 @@ import org.junit.jupiter.api.Test;
 /** Requests over HTTP, and the replies for each kind of misbehaving server. */
 class HttpTransportTest {
     @AutoClose("stop")
-    private static final WireMockServer server = new WireMockServer(WireMockConfiguration.options()
-            .dynamicPort()
-            .bindAddress("127.0.0.1")
-            .gzipDisabled(true)
-            .containerThreads(20));
+    private static final WireMockServer server =
+            new WireMockServer(TlsMock.options().gzipDisabled(true).containerThreads(20));
 
     private static final RegistryRequest FETCH = new RegistryRequest.FetchAll();
     private static final Instance OWN = up("SHOP", "shop-1").withLastDirtyTimestamp(1_700_000_000_123L);
@@ -357,29 +356,51 @@ class HttpTransportTest {
     @Test
     void a_slow_answer_times_out_and_its_connection_is_closed() throws Exception {
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Void> sending = new CompletableFuture<>();
             CompletableFuture<Void> hungUp = new CompletableFuture<>();
-            Thread slowServer = new Thread(() -> sendSlowly(listening, hungUp));
+            Thread slowServer = new Thread(() -> sendSlowly(listening, sending, hungUp));
             slowServer.setDaemon(true);
             slowServer.start();
             ServerAddress address = ServerAddress.parse("http://127.0.0.1:" + listening.getLocalPort() + "/", "");
 
-            assertThat(send(hasty, address, FETCH))
-                    .isInstanceOfSatisfying(RegistryReply.Unreachable.class, reply -> assertThat(reply.reason())
-                            .contains("within 400 ms"));
+            // In real time, the timeout for the head might come first on a busy machine.
+            ManualLoop loop = new ManualLoop();
+            CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
+            new HttpTransport(
+                            HttpClient.newHttpClient(),
+                            loop::execute,
+                            loop,
+                            settings("", PATIENT).calls(),
+                            MAX_BODY)
+                    .send(address, FETCH, answer::complete);
+            assertThat(sending).succeedsWithin(PATIENT);
+
+            loop.advance(PATIENT);
+
+            assertThat(answer)
+                    .isCompletedWithValue(new RegistryReply.Unreachable("no complete answer within 60000 ms"));
 
             assertThat(hungUp).succeedsWithin(Duration.ofMinutes(1));
         }
     }
 
-    /** Sends a head, and then a byte every 20 ms without end. Completes {@code hungUp} when the client disconnects. */
-    private static void sendSlowly(ServerSocket listening, CompletableFuture<Void> hungUp) {
+    /**
+     * Answers with a head, and then a byte every 20 ms without end. Completes {@code sending} after some of them, and
+     * {@code hungUp} when the client disconnects.
+     */
+    private static void sendSlowly(
+            ServerSocket listening, CompletableFuture<Void> sending, CompletableFuture<Void> hungUp) {
         try (Socket socket = listening.accept();
                 OutputStream out = socket.getOutputStream()) {
+            socket.getInputStream().skipNBytes(1);
             out.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 60000\r\n\r\n"
                     .getBytes(StandardCharsets.US_ASCII));
-            while (true) {
+            for (int sent = 1; ; sent++) {
                 out.write(' ');
                 out.flush();
+                if (sent == 5) {
+                    sending.complete(null);
+                }
                 // Only a delay between two bytes; no other thread unparks this one.
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
             }
