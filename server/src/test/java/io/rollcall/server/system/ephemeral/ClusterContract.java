@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -36,7 +36,10 @@ abstract class ClusterContract {
     private static final Duration LEASE = Duration.ofSeconds(8);
     private static final Duration BEYOND_LEASE = LEASE.plusSeconds(2);
 
+    @AutoClose
     private ClusterNetwork network;
+
+    @AutoClose
     private ProcessCluster cluster;
 
     /** Creates the network for the nodes of all tests. */
@@ -46,16 +49,6 @@ abstract class ClusterContract {
     void start(@TempDir Path folder) {
         network = network();
         cluster = new ProcessCluster(folder, network).with("shutdown.grace=2s").start();
-    }
-
-    @AfterAll
-    void stop() {
-        if (cluster != null) {
-            cluster.close();
-        }
-        if (network != null) {
-            network.close();
-        }
     }
 
     /** Gives each test three nodes without instances. */
@@ -102,20 +95,21 @@ abstract class ClusterContract {
     @Test
     @Order(Integer.MAX_VALUE)
     void clients_of_a_killed_node_continue_at_another_and_dead_instances_disappear_after_a_lease() {
-        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes)) {
-            Set<String> all = new TreeSet<>(clients.ids());
-            clients.add(1, i -> FleetInstance.of("knows-a-only", LEASE), Duration.ofSeconds(1), List.of(cluster.a), 1);
-            cluster.awaitShown(clients.ids());
-            List<RollcallProcess> others = List.of(cluster.b, cluster.c);
+        List<RollcallProcess> others = List.of(cluster.b, cluster.c);
+        try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
+                Traffic stranded = Traffic.of(1, LEASE, List.of(cluster.a))) {
+            others.forEach(stranded::awaitListed);
+            Set<String> all = clients.ids();
             try (Watch watch = new Watch(others, all);
-                    Watch lost = new Watch(others, Set.of("knows-a-only"))) {
+                    Watch lost = new Watch(others, stranded.ids())) {
                 long killed = System.nanoTime();
                 cluster.a.kill();
 
                 Eventually.until(
                         "the end of the dead instance", () -> !lost.losses().isEmpty());
                 assertThat(Duration.ofNanos(System.nanoTime() - killed)).isGreaterThan(LEASE.dividedBy(2));
-                others.forEach(node -> Eventually.until(() -> !node.shows("knows-a-only")));
+                others.forEach(
+                        node -> Eventually.until(() -> stranded.ids().stream().noneMatch(node::shows)));
                 clients.renewFor(LEASE);
                 watch.awaitLooks(50, others);
                 watch.assertNothingLost(cluster::output);
