@@ -76,7 +76,7 @@ public record StoreStatus(
     }
 
     /**
-     * Counters of this member since its start.
+     * Counters of this member since its start. Their names are fields of the HTTP API.
      *
      * @param proposed commands
      * @param batches log entries written for commands

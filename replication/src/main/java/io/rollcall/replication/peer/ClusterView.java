@@ -66,7 +66,10 @@ public record ClusterView(
         NEW
     }
 
-    /** Traffic of one kind of request. Byte counts include only bodies; failures are requests without an answer. */
+    /**
+     * Traffic of one kind of request. Byte counts include only bodies; failures are requests without an answer. The names
+     * are fields of the HTTP API.
+     */
     public record Traffic(long messages, long bytesSent, long bytesReceived, long failures) {
         Traffic plus(Traffic other) {
             return new Traffic(

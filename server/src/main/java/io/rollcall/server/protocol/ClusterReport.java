@@ -30,7 +30,7 @@ public record ClusterReport(
         sources = List.copyOf(sources);
     }
 
-    /** Why a peer, or a configuration entry without peers, is missing, and which setting to check. */
+    /** Why a peer or a source of peers is missing, and which setting to check. The names are fields of the HTTP API. */
     public record Missing(String what, @Nullable String node, @Nullable String link, String why, String look) {}
 
     public static ClusterReport alone(NodeId self) {

@@ -96,7 +96,7 @@ public final class Credentials {
         return known.lines(name);
     }
 
-    /** Creates a token that has the rights of a line for some time. That of the page is a Bearer token. */
+    /** Creates a token that has the rights of a line until it expires. The page sends it as a Bearer token. */
     public String loginToken(LoginTokens.Use use, AccessFile.Entry entry) {
         return tokens.issue(use, entry);
     }

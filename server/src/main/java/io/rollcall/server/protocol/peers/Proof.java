@@ -109,7 +109,7 @@ final class Proof {
         }
     }
 
-    /** Draws a text that nobody can guess. */
+    /** Draws an unpredictable text. */
     static String nonce(RandomGenerator random) {
         byte[] bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);

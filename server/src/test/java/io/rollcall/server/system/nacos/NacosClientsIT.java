@@ -39,7 +39,9 @@ class NacosClientsIT {
     private final List<Integer> ports = Ports.free(4);
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
+    static void start(@TempDir Path folder) throws IOException {
+        // Skips the class before a node starts, if the clients are not built.
+        NacosPrograms.classPath(NacosPrograms.NEWEST);
         if (address.isEmpty()) {
             int port = Ports.freePair(1_000);
             AccessList access = new AccessList(folder)

@@ -24,8 +24,8 @@ public final class Logins {
     static final String PROTOCOL = "Nacos";
 
     /**
-     * How often clients are told to log in. Most do not log in when they are refused, so this is how long they may stay
-     * locked out after their token has ended early.
+     * The interval at which clients must log in. Most do not log in after a refusal, so a token that ends early locks
+     * them out for up to this time.
      */
     public static final Duration LOGIN_INTERVAL = Duration.ofMinutes(1);
 
