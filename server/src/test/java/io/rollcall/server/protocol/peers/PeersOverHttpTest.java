@@ -9,6 +9,7 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.process.Wiretap;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.Ports;
@@ -242,10 +243,11 @@ class PeersOverHttpTest {
     @Test
     void an_uncompressed_message_above_the_receivers_limit_is_refused() {
         byte[] noise = noise((8 << 20) + 1);
+        PeerAddress peer = Sender.at(receiver().port());
 
-        assertFailed(
-                Sender.await(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, noise)),
-                "too large for it (413)");
+        // The JDK's client loses the answer if the receiver closes the connection while the body is still being sent.
+        Eventually.asserted(() -> assertFailed(
+                Sender.await(sender.begin(peer, PeerRequest.Kind.BATCH, noise)), "too large for it (413)"));
         assertThat(asked).isEmpty();
     }
 
