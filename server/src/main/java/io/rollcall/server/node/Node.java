@@ -131,7 +131,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 this,
                 config.get(Keys.ACCESS_FILE)
                         .map(file ->
-                                new AccessControl(file, config, environment, app -> reader().instances(app) != null))
+                                AccessControl.open(file, config, environment, app -> reader().instances(app) != null))
                         .orElse(null));
 
         AccessControl access = http.access();

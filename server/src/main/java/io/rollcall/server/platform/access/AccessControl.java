@@ -8,31 +8,29 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The access control of a node that has an access file. */
-public final class AccessControl {
-
-    private final Credentials credentials;
-    private final AccessFileReloads reloads;
-    private final AuditLog audit;
-    private final UnsecuredCallers unsecured;
-    private final VipRules vips;
-    private final boolean admitsAnonymous;
-
+/**
+ * The access control of a node that has an access file.
+ *
+ * @param admitsAnonymous whether callers without known credentials may do everything
+ */
+public record AccessControl(Credentials credentials, AccessFileReloads reloads, VipRules vips, AuditLog audit, UnsecuredCallers unsecured, boolean admitsAnonymous) {
     /**
      * Reads the access file.
      *
      * @param isRegistered tests whether an application has instances; the name is in upper case
      * @throws InvalidConfigException if the file is wrong
      */
-    public AccessControl(Path file, Config config, Environment environment, Predicate<String> isRegistered) {
-        audit = new AuditLog(environment::nanos);
-        unsecured = new UnsecuredCallers(environment::nanos);
+    public static AccessControl open(Path file, Config config, Environment environment, Predicate<String> isRegistered) {
         AccessFile first = read(file);
-        LoginTokens tokens = new LoginTokens(config.get(Keys.TLS_KEY_FILE), environment.wall(), environment.random());
-        credentials = new Credentials(first, environment.loop("passwords"), tokens);
-        reloads = new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace);
-        vips = new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered);
-        admitsAnonymous = config.get(Keys.ACCESS_ANONYMOUS).equals("all");
+        LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());
+        Credentials credentials = new Credentials(first, environment.loop("passwords"), tokens);
+        return new AccessControl(
+                credentials,
+                new AccessFileReloads(file, first, environment.loop("access-file"), credentials::replace),
+                new VipRules(config.get(Keys.ACCESS_STRICT_VIPS), credentials, isRegistered),
+                new AuditLog(environment::nanos),
+                new UnsecuredCallers(environment::nanos),
+                config.get(Keys.ACCESS_ANONYMOUS).equals("all"));
     }
 
     private static AccessFile read(Path file) {
@@ -48,29 +46,13 @@ public final class AccessControl {
         reloads.start();
     }
 
-    public Credentials credentials() {
-        return credentials;
-    }
 
-    public VipRules vips() {
-        return vips;
-    }
 
     /** Present while the file has an error, and an older version is in use. */
     public Optional<String> warning() {
         return reloads.warning();
     }
 
-    public AuditLog audit() {
-        return audit;
-    }
 
-    /** Whether callers without known credentials may do everything. */
-    public boolean admitsAnonymous() {
-        return admitsAnonymous;
-    }
 
-    public UnsecuredCallers unsecured() {
-        return unsecured;
-    }
 }

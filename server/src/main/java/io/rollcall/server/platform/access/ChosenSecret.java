@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import java.util.Locale;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -43,9 +44,7 @@ public record ChosenSecret(int rounds, String salt, String hash) implements Secr
             throw new IllegalArgumentException(
                     "the salt or the hash of the password does not have the right number of hexadecimal digits");
         }
-        HexFormat hex = HexFormat.of();
-        return new ChosenSecret(
-                Integer.parseInt(rounds), hex.formatHex(hex.parseHex(salt)), hex.formatHex(hex.parseHex(hash)));
+        return new ChosenSecret(Integer.parseInt(rounds), salt.toLowerCase(Locale.ROOT), hash.toLowerCase(Locale.ROOT));
     }
 
     private static byte[] hash(String password, byte[] salt, int rounds) {

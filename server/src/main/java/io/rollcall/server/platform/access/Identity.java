@@ -82,18 +82,13 @@ public record Identity(String name, Role role, List<String> patterns, List<Strin
 
     private static Identity parseRole(String name, String role) {
         String lower = role.toLowerCase(Locale.ROOT);
-        return switch (lower) {
-            case "read" -> new Identity(name, Role.READ, List.of());
-            case "operate" -> new Identity(name, Role.OPERATE, List.of());
-            case "eureka" -> new Identity(name, Role.EUREKA, List.of());
-            case "admin" -> new Identity(name, Role.ADMIN, List.of());
-            default -> {
-                if (!lower.startsWith("register")) {
-                    throw new IllegalArgumentException("'" + Excerpt.of(role) + "' is no role; the roles are " + ROLES);
-                }
-                yield new Identity(name, Role.REGISTER, patterns(role.substring("register".length())));
-            }
-        };
+        if (List.of("read", "operate", "eureka", "admin").contains(lower)) {
+            return new Identity(name, Role.valueOf(lower.toUpperCase(Locale.ROOT)), List.of());
+        }
+        if (!lower.startsWith("register")) {
+            throw new IllegalArgumentException("'" + Excerpt.of(role) + "' is no role; the roles are " + ROLES);
+        }
+        return new Identity(name, Role.REGISTER, patterns(role.substring("register".length())));
     }
 
     private static List<String> patterns(String text) {

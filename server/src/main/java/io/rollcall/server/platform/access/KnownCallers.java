@@ -27,7 +27,7 @@ final class KnownCallers {
 
     KnownCallers(AccessFile file) {
         for (AccessFile.Entry entry : file.entries()) {
-            add(entry.identity());
+            identities.add(entry.identity());
             byName.computeIfAbsent(entry.identity().name(), unused -> new ArrayList<>())
                     .add(entry);
             if (entry.secret() instanceof GeneratedSecret) {
@@ -39,9 +39,6 @@ final class KnownCallers {
         }
     }
 
-    private void add(Identity identity) {
-        identities.add(identity);
-    }
 
     boolean hasName(String name) {
         return byName.containsKey(name);

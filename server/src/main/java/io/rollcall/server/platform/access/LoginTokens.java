@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
@@ -54,10 +56,11 @@ public final class LoginTokens {
     /** The first one signs, and all are accepted. */
     private volatile List<SecretKeySpec> keys;
 
-    LoginTokens(Optional<Path> tlsKey, InstantSource wall, RandomGenerator random) {
+    LoginTokens(Config config, InstantSource wall, RandomGenerator random) {
         this.wall = wall;
         // A pipe can be read only once, and TLS needs its content.
-        keys = List.of(key(tlsKey.filter(Files::isRegularFile)
+        keys = List.of(key(config.get(Keys.TLS_KEY_FILE)
+                .filter(file -> config.get(Keys.CLUSTER_SECRET_FILE).isEmpty() && Files.isRegularFile(file))
                 .map(LoginTokens::read)
                 .orElseGet(() -> utf8(GeneratedSecret.generate(random)))));
     }

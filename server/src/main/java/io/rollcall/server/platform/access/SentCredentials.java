@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.server.platform.config.CredentialsFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param name null for a Bearer token, which has a secret only
  */
 record SentCredentials(@Nullable String name, String secret) {
-    private static final String BASIC = "Basic ";
-    private static final String BEARER = "Bearer ";
-
     /** Parses a header; null if it has neither of the two schemes, or cannot be decoded. */
     static @Nullable SentCredentials parse(String header) {
         String[] parts = header.strip().split(" +", 2);
@@ -58,9 +56,7 @@ record SentCredentials(@Nullable String name, String secret) {
      * the memory with other spellings.
      */
     HeaderHash hash() {
-        String header = name == null
-                ? BEARER + secret
-                : BASIC + Base64.getEncoder().encodeToString((name + ":" + secret).getBytes(StandardCharsets.UTF_8));
+        String header = name == null ? "Bearer " + secret : CredentialsFile.basic(name + ":" + secret);
         byte[] bytes = header.getBytes(StandardCharsets.UTF_8);
         return HeaderHash.of(bytes, 0, bytes.length);
     }

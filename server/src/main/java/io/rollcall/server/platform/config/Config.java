@@ -54,17 +54,14 @@ public final class Config {
         flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
         UnknownKeys.requireNone(keys, found);
         Shorthands shorthands = new Shorthands(environment, warnings);
-        found.replaceAll((name, given) -> shorthands.replace(key(keys, name), given));
+        found.replaceAll((name, given) -> shorthands.replace(keys.get(name), given));
         LegacyValues.keepWhereNeeded(keys, found, warnings);
         warnings.forEach(log::warn);
         path.ifPresent(named -> found.replaceAll((name, given) ->
-                given.isFromFile() ? NamedPaths.besideConfig(key(keys, name), given, named, log::info) : given));
+                given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, log::info) : given));
         return new Config(withDefaults(keys, found)).checked();
     }
 
-    private static Key<?> key(KeyTable keys, String name) {
-        return Objects.requireNonNull(keys.find(name), name);
-    }
 
     /** Returns the defaults, overridden by the given values of core keys. For tests and embedding. */
     public static Config of(Map<String, String> values) {
@@ -146,19 +143,14 @@ public final class Config {
 
     /** One line for each key, with its value and source. */
     public List<String> describe() {
-        List<String> lines = new ArrayList<>();
-        settings.forEach((key, setting) ->
-                lines.add(String.format("%-28s %-16s (%s)", key.name(), shown(setting), setting.source())));
-        return lines;
-    }
-
-    /** Returns the value of a key on one line, without secrets. */
-    public String shown(Key<?> key) {
-        return shown(setting(key));
+        return settings.keySet().stream()
+                .map(key -> String.format("%-28s %-16s (%s)", key.name(), shown(key), setting(key).source()))
+                .toList();
     }
 
     /** Returns the value on one line, without secrets. Numbers and booleans are in their normal form. */
-    private static String shown(Value setting) {
+    public String shown(Key<?> key) {
+        Value setting = setting(key);
         String text = setting.text();
         if (setting.value() instanceof Boolean || setting.value() instanceof Integer) {
             text = String.valueOf(setting.value());

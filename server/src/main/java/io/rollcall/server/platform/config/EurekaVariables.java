@@ -60,7 +60,7 @@ final class EurekaVariables {
             warnings.add("ignored: " + given.source() + "; " + advice(variable));
         } else if (first != null) {
             warnings.add("ignored: " + given.source() + "; the " + first.source() + " already sets " + name);
-        } else if (given.fits(Objects.requireNonNull(KeyTable.CORE.find(name), name), warnings)) {
+        } else if (given.fits(KeyTable.CORE.get(name), warnings)) {
             found.put(name, given);
         }
     }

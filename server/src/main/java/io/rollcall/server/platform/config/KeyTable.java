@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config;
 
+import java.util.Objects;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,10 @@ public record KeyTable(List<Key<?>> all) {
 
     List<String> names() {
         return all.stream().map(Key::name).toList();
+    }
+
+    Key<?> get(String name) {
+        return Objects.requireNonNull(find(name), name);
     }
 
     @Nullable

@@ -43,7 +43,7 @@ final class PropertiesFile {
     }
 
     /** Returns the values by key name. */
-    static Map<String, RawValue> read(KeyTable keys, String text, String source) {
+    static Map<String, RawValue> read(KeyTable keys, String text, String source) throws IOException {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -57,8 +57,6 @@ final class PropertiesFile {
             entries.load(new StringReader(text));
         } catch (IllegalArgumentException twice) {
             throw new InvalidConfigException(twice.getMessage() + " (from " + source + ") is given twice");
-        } catch (IOException impossible) {
-            throw new InvalidConfigException(source + " cannot be read: " + impossible.getMessage());
         }
         Map<String, RawValue> found = new LinkedHashMap<>();
         for (String name : new TreeSet<>(entries.stringPropertyNames())) {

@@ -57,9 +57,6 @@ public enum AddressForm {
         return scheme + "://" + host + ":" + port + defaultPath;
     }
 
-    PeerAddress address(String text) {
-        return address(text, text);
-    }
 
     /** @param text the address as configured, for messages */
     PeerAddress address(String text, String resolved) {

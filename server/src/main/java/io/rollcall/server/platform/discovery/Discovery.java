@@ -49,14 +49,11 @@ public final class Discovery {
         this.lookup = lookup;
         this.loop = loop;
         this.listener = listener;
-        List<SourceState> initial = new ArrayList<>();
-        for (PeerSource source : sources) {
-            initial.add(
-                    source instanceof PeerSource.Fixed fixed
-                            ? new SourceState(source.entry(), List.of(fixed.address()), Optional.empty())
-                            : new SourceState(source.entry(), List.of(), Optional.of("not looked up yet")));
-        }
-        this.states = List.copyOf(initial);
+        this.states = sources.stream()
+                .map(source -> source instanceof PeerSource.Fixed fixed
+                        ? new SourceState(source.entry(), List.of(fixed.address()), Optional.empty())
+                        : new SourceState(source.entry(), List.of(), Optional.of("not looked up yet")))
+                .toList();
     }
 
     /** Notifies the listener of the literal addresses before it returns, then looks up the other sources. */

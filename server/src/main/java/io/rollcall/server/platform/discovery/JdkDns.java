@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.discovery;
 
+import java.util.stream.Stream;
+import java.time.Duration;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -13,21 +15,19 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
-/** The system resolves hosts, including its hosts file. Its name servers answer for SRV records. */
-public final class JdkDns implements Dns {
-    private static final String SERVERS_OF_THE_SYSTEM = "dns:";
-
+/**
+ * The system resolves hosts, including its hosts file. Name servers answer for SRV records.
+ *
+ * @param servers their JNDI URL
+ * @param timeout how long the first query waits; the second and last waits twice as long
+ */
+public record JdkDns(String servers, Duration timeout) implements Dns {
     /** Seconds in the JDK's file {@code java.security}. */
     private static final String DEFAULT_UNKNOWN_TTL = "10";
 
-    private final String servers;
-
+    /** Uses the name servers of the system. */
     public JdkDns() {
-        this(SERVERS_OF_THE_SYSTEM);
-    }
-
-    JdkDns(String servers) {
-        this.servers = servers;
+        this("dns:", Duration.ofSeconds(1));
     }
 
     /**
@@ -46,14 +46,10 @@ public final class JdkDns implements Dns {
     @Override
     public List<String> addresses(String host) throws IOException {
         try {
-            List<String> addresses = new ArrayList<>();
-            for (InetAddress address : InetAddress.getAllByName(host)) {
-                String text = address.getHostAddress();
-                // Remove the zone of a link-local address: it is not valid in a URL, and nodes rarely use such
-                // addresses.
-                addresses.add(text.replaceFirst("%.*", ""));
-            }
-            return addresses;
+            // The zone of a link-local address is not valid in a URL, and nodes rarely use such addresses.
+            return Stream.of(InetAddress.getAllByName(host))
+                    .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
+                    .toList();
         } catch (UnknownHostException unknown) {
             throw new IOException("no address of " + host + " was found", unknown);
         }
@@ -65,7 +61,7 @@ public final class JdkDns implements Dns {
         Hashtable<String, String> settings = new Hashtable<>();
         settings.put("java.naming.factory.initial", "com.sun.jndi.dns.DnsContextFactory");
         settings.put("java.naming.provider.url", servers);
-        settings.put("com.sun.jndi.dns.timeout.initial", "1000");
+        settings.put("com.sun.jndi.dns.timeout.initial", Long.toString(timeout.toMillis()));
         settings.put("com.sun.jndi.dns.timeout.retries", "2");
         try {
             DirContext context = new InitialDirContext(settings);

@@ -83,7 +83,7 @@ public sealed interface PeerSource {
     private static PeerSource address(String entry, AddressForm form) {
         Optional<UnderscoredUrl> underscored = UnderscoredUrl.of(entry);
         if (underscored.isEmpty()) {
-            return new Fixed(form.address(entry));
+            return new Fixed(form.address(entry, entry));
         }
         // Validates everything but the host name, which is not resolved yet.
         form.address(entry, underscored.get().at("127.0.0.1"));

@@ -30,16 +30,12 @@ public final class TextFile {
 
     /** Reads a file or a pipe of at most {@code mostBytes}. If that fails, {@link #reason} explains why. */
     public static TextFile read(Path file, int mostBytes) throws IOException {
-        return of(bytes(file, mostBytes));
-    }
-
-    private static byte[] bytes(Path file, int mostBytes) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(mostBytes + 1);
             if (bytes.length > mostBytes) {
                 throw new IOException("the file is larger than " + mostBytes + " bytes");
             }
-            return bytes;
+            return of(bytes);
         }
     }
 
@@ -59,15 +55,11 @@ public final class TextFile {
     }
 
     private static Charset charset(byte[] bytes) {
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return startsWith(bytes, 0xFE, 0xFF) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
-    }
-
-    private static boolean startsWith(byte[] bytes, int... first) {
-        return bytes.length >= first.length
-                && IntStream.range(0, first.length).allMatch(i -> (bytes[i] & 0xFF) == first[i]);
+        return switch (bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar()) {
+            case 0xFFFE -> StandardCharsets.UTF_16LE;
+            case 0xFEFF -> StandardCharsets.UTF_16BE;
+            default -> StandardCharsets.UTF_8;
+        };
     }
 
     /** Returns the text without byte order marks. */

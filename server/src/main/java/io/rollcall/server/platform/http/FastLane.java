@@ -54,18 +54,12 @@ final class FastLane extends BaseFilter {
     private final LongSupplier nanos;
     private volatile boolean open = true;
 
-    FastLane(
-            RouteTable routes,
-            NodeState state,
-            Workers workers,
-            AsyncResponses later,
-            InFlight inFlight,
-            LongSupplier nanos) {
+    FastLane(RouteTable routes, NodeState state, ReplySender sender, AsyncResponses later, LongSupplier nanos) {
         this.routes = routes;
         this.state = state;
-        this.workers = workers;
+        this.workers = sender.workers();
         this.later = later;
-        this.inFlight = inFlight;
+        this.inFlight = sender.inFlight();
         this.nanos = nanos;
     }
 

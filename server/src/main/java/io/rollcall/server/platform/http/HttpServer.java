@@ -103,18 +103,12 @@ public final class HttpServer implements AutoCloseable {
         configure(listener);
         connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), shared.budget(), System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
-        Duration bodyTime = config.get(Keys.LIMIT_BODY_TIME);
-        StrictCodec.install(
-                listener,
-                new StrictCodec.Limits(shared.tuning().firstByte(), bodyTime, BodyLimit.BATCH.bytes(config)),
-                plainPaths(routes, contextPath),
-                this::provesLogin,
-                times,
-                requests);
-        FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, bodyTime.toMillis());
+        listener.registerAddOn(new StrictCodec(
+                listener, config, shared.tuning().firstByte(), plainPaths(routes, contextPath), this::provesLogin, times, requests));
+        FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, config.get(Keys.LIMIT_BODY_TIME).toMillis());
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
             AuditLog audit = access == null ? new AuditLog(System::nanoTime) : access.audit();
-            insertAfterCodec(new HttpsGate(routes, audit, access, refusals));
+            insertAfterCodec(new HttpsGate(audit, access, refusals));
         }
         boolean asksWhoCalls = access != null && !access.admitsAnonymous();
         insertAfterCodec(new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, refusals));
@@ -125,7 +119,7 @@ public final class HttpServer implements AutoCloseable {
         if (access != null) {
             insertBeforeDispatcher(new AccessFilter(access, routes, connections.hasTls(), refusals));
         }
-        lane = new FastLane(routes, shared.state(), workers, later, inFlight, System::nanoTime);
+        lane = new FastLane(routes, shared.state(), sender, later, System::nanoTime);
         if (withFastLane) {
             insertBeforeDispatcher(lane);
         }

@@ -39,7 +39,8 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
             List<KeyValuePair> pairs = event.getKeyValuePairs();
             if (pairs != null) {
                 for (KeyValuePair pair : pairs) {
-                    writeField(json, pair);
+                    boolean isNumber = pair.value instanceof Integer || pair.value instanceof Long || pair.value instanceof Double;
+                    json.writeObjectField(pair.key, isNumber ? pair.value : String.valueOf(pair.value));
                 }
             }
             IThrowableProxy thrown = event.getThrowableProxy();
@@ -53,16 +54,6 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
         return ControlCharacters.escapeInJson(line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private static void writeField(JsonGenerator json, KeyValuePair pair) throws IOException {
-        json.writeFieldName(pair.key);
-        if (pair.value instanceof Integer || pair.value instanceof Long) {
-            json.writeNumber(((Number) pair.value).longValue());
-        } else if (pair.value instanceof Double number) {
-            json.writeNumber(number);
-        } else {
-            json.writeString(String.valueOf(pair.value));
-        }
-    }
 
     @Override
     public byte[] footerBytes() {

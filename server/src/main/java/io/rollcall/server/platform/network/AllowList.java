@@ -23,16 +23,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each can be limited to a port or a range of ports.
  */
-public final class AllowList {
+public record AllowList(List<Entry> entries) {
     public static final String FORMS =
             "loopback, registrar, 10.0.0.0/8, 10.0.0.0/8:8000-9000, fd00::/8 or [fd00::]/8:443, separated by commas";
 
     private static final int MAX_ENTRIES = 256;
 
-    private final List<Entry> entries;
-
     /** @param range null for {@code loopback} and {@code registrar} */
-    private record Entry(String word, @Nullable AddressRange range, PortRange ports) {
+    record Entry(String word, @Nullable AddressRange range, PortRange ports) {
         boolean permits(
                 InetAddress address, @Nullable InetAddress registrar, Optional<SpecialAddresses.Special> special) {
             if (range != null) {
@@ -54,9 +52,6 @@ public final class AllowList {
         }
     }
 
-    private AllowList(List<Entry> entries) {
-        this.entries = List.copyOf(entries);
-    }
 
     /** Parses the value of {@code health.allow}; a blank value permits nothing. */
     public static AllowList parse(String text) {
@@ -75,7 +70,7 @@ public final class AllowList {
                         "'" + Excerpt.of(part.strip(), 80) + "' " + wrong.getMessage(), wrong);
             }
         }
-        return new AllowList(entries);
+        return new AllowList(List.copyOf(entries));
     }
 
     private static Entry entry(String text) {

@@ -6,17 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A list of networks that clients may come from. Immutable. */
-public final class Networks {
-
+public record Networks(boolean hasLoopback, List<AddressRange> ranges) {
     public static final String FORMS = "loopback, 10.0.0.0/8, 192.0.2.7 or fd00::/8, separated by commas";
-
-    private final boolean hasLoopback;
-    private final List<AddressRange> ranges;
-
-    private Networks(boolean hasLoopback, List<AddressRange> ranges) {
-        this.hasLoopback = hasLoopback;
-        this.ranges = List.copyOf(ranges);
-    }
 
     /** Parses the {@link #FORMS}, or throws IllegalArgumentException with a message that names the wrong part. */
     public static Networks parse(String text) {
@@ -34,7 +25,7 @@ public final class Networks {
                 throw new IllegalArgumentException("'" + Excerpt.of(part, 80) + "' " + wrong.getMessage(), wrong);
             }
         }
-        return new Networks(hasLoopback, ranges);
+        return new Networks(hasLoopback, List.copyOf(ranges));
     }
 
     public boolean contains(InetAddress address) {

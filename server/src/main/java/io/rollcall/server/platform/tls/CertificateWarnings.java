@@ -150,7 +150,7 @@ public final class CertificateWarnings {
 
     private void checkNames(Path file, List<String> found) {
         List<X509Certificate> chain = certificates(Keys.TLS_CERTIFICATES_FILE);
-        if (chain.isEmpty() || LookedUpNames.of(config).areIn(chain.get(0))) {
+        if (chain.isEmpty() || TlsFiles.isForLookedUpName(config, chain.get(0))) {
             return;
         }
         CertificateNames names = CertificateNames.of(chain.get(0));

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.tls;
 
+import io.rollcall.server.platform.discovery.PeerSource;
+import java.security.cert.X509Certificate;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.IdentityFiles;
@@ -17,12 +19,12 @@ import javax.net.ssl.SSLContext;
 public final class TlsFiles {
     private final Optional<IdentityFiles> identity;
     private final Optional<TrustedFile> trusted;
-    private final LookedUpNames peers;
+    private final Config config;
 
-    private TlsFiles(Optional<IdentityFiles> identity, Optional<TrustedFile> trusted, LookedUpNames peers) {
+    private TlsFiles(Optional<IdentityFiles> identity, Optional<TrustedFile> trusted, Config config) {
         this.identity = identity;
         this.trusted = trusted;
-        this.peers = peers;
+        this.config = config;
     }
 
     /**
@@ -43,7 +45,7 @@ public final class TlsFiles {
                             ? Optional.of(IdentityFiles.open(key.get(), certificates.get()))
                             : Optional.empty(),
                     trusted(config, Keys.TLS_TRUSTED_FILE),
-                    LookedUpNames.of(config));
+                    config);
         } catch (UnusableFileException unusable) {
             boolean isKey = key.filter(unusable.file()::equals).isPresent();
             throw refused(config, isKey ? Keys.TLS_KEY_FILE : Keys.TLS_CERTIFICATES_FILE, unusable);
@@ -88,6 +90,16 @@ public final class TlsFiles {
 
     /** The context for connections to other nodes; empty to trust the authorities of Java. */
     public Optional<SSLContext> outgoing() {
-        return trusted.map(file -> file.context(peers::areIn));
+        return trusted.map(file -> file.context(certificate -> isForLookedUpName(config, certificate)));
+    }
+
+    /**
+     * Whether a certificate is for a DNS name in the setting {@code peers}. Nodes call the addresses behind such a name,
+     * which change when pods restart, so a certificate for the name is as good as one for the address.
+     */
+    static boolean isForLookedUpName(Config config, X509Certificate certificate) {
+        CertificateNames names = CertificateNames.of(certificate);
+        return config.get(Keys.PEERS).stream()
+                .anyMatch(source -> source instanceof PeerSource.Name name && names.include(name.host().replaceFirst("\\.$", "")));
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import java.util.Map;
+import io.rollcall.server.platform.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
@@ -37,7 +39,7 @@ class CredentialsTest {
 
     private final ManualLoop loop = new ManualLoop();
     private final Credentials credentials = new Credentials(
-            FILE, loop, new LoginTokens(Optional.empty(), () -> Instant.EPOCH, new SplittableRandom(1)));
+            FILE, loop, new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1)));
 
     private static AccessFile.Entry entry(String name, Secret secret) {
         return new AccessFile.Entry(Identity.parse(name, "read"), secret);

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.config.Config;
 import static io.rollcall.server.platform.access.LoginTokens.Use.NACOS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,12 +36,12 @@ class LoginTokensTest {
         return new KnownCallers(file);
     }
 
-    private LoginTokens alone(Optional<Path> tlsKey) {
-        return new LoginTokens(tlsKey, () -> now, new SecureRandom());
+    private LoginTokens alone(String... settings) {
+        return new LoginTokens(Config.of(LocalNode.settings(settings)), () -> now, new SecureRandom());
     }
 
     private LoginTokens ofCluster(String... secrets) {
-        LoginTokens tokens = alone(Optional.empty());
+        LoginTokens tokens = alone();
         tokens.signWith(Stream.of(secrets).map(secret -> secret.getBytes(UTF_8)).toList());
         return tokens;
     }
@@ -89,10 +91,11 @@ class LoginTokensTest {
 
     @Test
     void the_tokens_of_a_single_node_outlast_its_restart_if_it_has_a_tls_key(@TempDir Path folder) throws IOException {
-        Optional<Path> key = Optional.of(Files.writeString(folder.resolve("key.pem"), "a key"));
+        String key = "tls.key-file=" + Files.writeString(folder.resolve("key.pem"), "a key");
         String before = alone(key).issue(NACOS, LINE);
 
         assertThat(alone(key).owner(NACOS, before, file(LINE))).isNotNull();
-        assertThat(alone(Optional.empty()).owner(NACOS, before, file(LINE))).isNull();
+        assertThat(alone().owner(NACOS, before, file(LINE))).isNull();
+        assertThat(alone(key, "cluster-secret-file=secret").owner(NACOS, before, file(LINE))).isNull();
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import java.util.Map;
+import io.rollcall.server.platform.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
@@ -25,7 +27,7 @@ class VipRulesTest {
                 Identity.parse("clients", "register=*,**"))) {
             file = file.with(new AccessFile.Entry(each, GeneratedSecret.of(each.toString())));
         }
-        LoginTokens tokens = new LoginTokens(Optional.empty(), () -> Instant.EPOCH, new SplittableRandom(1));
+        LoginTokens tokens = new LoginTokens(Config.of(Map.of()), () -> Instant.EPOCH, new SplittableRandom(1));
         return new VipRules(
                 isStrict, new Credentials(file, new ManualLoop(), tokens), List.of("STOCK", "ORDERS-EU")::contains);
     }

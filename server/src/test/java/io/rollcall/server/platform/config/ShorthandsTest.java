@@ -26,7 +26,7 @@ class ShorthandsTest {
 
     private String replaced(String key, String raw) {
         return String.valueOf(new Shorthands(ENVIRONMENT, warnings)
-                .replace(Objects.requireNonNull(KeyTable.CORE.find(key)), RawValue.typed(raw, "file x"))
+                .replace(KeyTable.CORE.get(key), RawValue.typed(raw, "file x"))
                 .text());
     }
 

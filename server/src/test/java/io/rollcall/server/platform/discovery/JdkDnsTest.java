@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.discovery;
 
+import io.rollcall.testkit.Eventually;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,8 +33,8 @@ class JdkDnsTest {
             thread.start();
         }
 
-        String url() {
-            return "dns://127.0.0.1:" + socket.getLocalPort();
+        List<Dns.Target> ask() throws IOException {
+            return new JdkDns("dns://127.0.0.1:" + socket.getLocalPort(), Eventually.PATIENCE).targets("_rollcall._tcp.example.org");
         }
 
         private void serve() {
@@ -98,7 +100,7 @@ class JdkDnsTest {
     void the_targets_of_a_service_come_from_its_srv_records() throws IOException {
         List<Dns.Target> targets = List.of(new Dns.Target("a.example.org", 8_761), new Dns.Target("b", 65_535));
         try (NameServer server = new NameServer(targets)) {
-            assertThat(new JdkDns(server.url()).targets("_rollcall._tcp.example.org"))
+            assertThat(server.ask())
                     .containsExactlyInAnyOrderElementsOf(targets);
         }
     }
@@ -106,22 +108,21 @@ class JdkDnsTest {
     @Test
     void an_unknown_service_is_an_error() throws IOException {
         try (NameServer server = new NameServer(List.of())) {
-            assertThatThrownBy(() -> new JdkDns(server.url()).targets("_rollcall._tcp.example.org"))
+            assertThatThrownBy(server::ask)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("no SRV record of _rollcall._tcp.example.org was found");
         }
         try (NameServer server = new NameServer(List.of(new Dns.Target("", 0)))) {
-            assertThatThrownBy(() -> new JdkDns(server.url()).targets("_rollcall._tcp.example.org"))
+            assertThatThrownBy(server::ask)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("there is no SRV record");
         }
     }
 
     @Test
-    @Tag("system")
     void a_silent_name_server_times_out() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            JdkDns dns = new JdkDns("dns://127.0.0.1:" + silent.getLocalPort());
+            JdkDns dns = new JdkDns("dns://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(10));
 
             assertThatThrownBy(() -> dns.targets("_rollcall._tcp.example.org")).isInstanceOf(IOException.class);
         }

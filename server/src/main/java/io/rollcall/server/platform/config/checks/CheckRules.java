@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The operator's rules for health checks. The first rule whose pattern matches the application applies. */
-public final class CheckRules {
+public record CheckRules(List<Rule> rules) {
     public static final String FORM =
             "PATTERN: tcp, http, https or none, with port=, path=, codes=, interval=, timeout=, healthy-after=,"
                     + " unhealthy-after=, header=NAME:VALUE, separated by semicolons";
@@ -24,13 +24,8 @@ public final class CheckRules {
     private static final Pattern RULE = Pattern.compile("(?:[^;\"]++|\"[^\"]*+\")++");
     private static final Pattern WORD = Pattern.compile("(?:[^\\s\"]++|\"[^\"]*+\")++");
 
-    private final List<Rule> rules;
+    record Rule(String pattern, Optional<CheckSpec> check) {}
 
-    private record Rule(String pattern, Optional<CheckSpec> check) {}
-
-    private CheckRules(List<Rule> rules) {
-        this.rules = List.copyOf(rules);
-    }
 
     /**
      * Parses the value of {@code health.checks}, such as {@code ORDERS-DB: tcp port=5432; WEB-*: http path=/health}.
@@ -56,7 +51,7 @@ public final class CheckRules {
                         wrong);
             }
         }
-        return new CheckRules(rules);
+        return new CheckRules(List.copyOf(rules));
     }
 
     /** Returns valid rules with {@code ***} in place of the values of headers, which may be secrets. */

@@ -1,5 +1,8 @@
 package io.rollcall.server.platform.http.codec;
 
+import io.rollcall.server.platform.config.Config;
+import org.glassfish.grizzly.http.server.AddOn;
+import org.glassfish.grizzly.filterchain.FilterChainBuilder;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.ReceivedBytes;
@@ -42,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * Grizzly's HTTP codec with stricter checks where leniency is dangerous, and with a time limit for the head of a
  * request. A refused request gets a problem document, and its connection is closed.
  */
-public final class StrictCodec extends HttpServerFilter {
+public final class StrictCodec extends HttpServerFilter implements AddOn {
     /** Set once an answer says that it closes the connection. The connection stays open until the answer is read. */
     private static final Attribute<Boolean> LAST_ANSWER =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.last-answer");
@@ -72,18 +75,16 @@ public final class StrictCodec extends HttpServerFilter {
     private final @Nullable RequestLog requests;
 
     /**
-     * The limits of a connection.
-     *
-     * @param firstByte time until it sends its first byte of HTTP
-     * @param head time from the first to the last byte of a head
-     * @param refusedBodyBytes bytes of a refused body that are still read
+     * @param firstByte time until a connection must send its first byte of HTTP
+     * @param paths replaces the path of a request by the one under which its route is known
+     * @param provesLogin whether the sender of an answered request is known
+     * @param requests null to log no requests
      */
-    public record Limits(Duration firstByte, Duration head, long refusedBodyBytes) {}
-
     @SuppressWarnings("deprecation") // only this constructor sets the maximum number of headers
-    private StrictCodec(
+    public StrictCodec(
             NetworkListener listener,
-            Limits limits,
+            Config config,
+            Duration firstByte,
             Consumer<HttpRequestPacket> paths,
             Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
@@ -96,14 +97,15 @@ public final class StrictCodec extends HttpServerFilter {
                 null,
                 listener.getMaxRequestHeaders(),
                 listener.getMaxResponseHeaders());
-        this.firstByteMillis = limits.firstByte().toMillis();
-        this.headMillis = limits.head().toMillis();
+        this.firstByteMillis = firstByte.toMillis();
+        this.headMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
         this.paths = paths;
         this.provesLogin = provesLogin;
         this.times = times;
         this.requests = requests;
         this.idleMillis = TimeUnit.SECONDS.toMillis(listener.getKeepAlive().getIdleTimeoutInSeconds());
-        setMaxPayloadRemainderToSkip(limits.refusedBodyBytes());
+        // So much of a refused body is still read.
+        setMaxPayloadRemainderToSkip(BodyLimit.BATCH.bytes(config));
         // Some clients send an empty JSON object with every request.
         setAllowPayloadForUndefinedHttpMethods(true);
         for (TransferEncoding encoding : getTransferEncodings()) {
@@ -114,29 +116,16 @@ public final class StrictCodec extends HttpServerFilter {
         }
     }
 
-    /**
-     * Replaces the codec of a listener.
-     *
-     * @param paths replaces the path of a request by the one under which its route is known
-     * @param provesLogin whether the sender of an answered request is known
-     * @param requests null to log no requests
-     */
-    public static void install(
-            NetworkListener listener,
-            Limits limits,
-            Consumer<HttpRequestPacket> paths,
-            Predicate<HttpRequestPacket> provesLogin,
-            RequestTimes times,
-            @Nullable RequestLog requests) {
-        listener.registerAddOn((networkListener, chain) -> {
-            int codec = chain.indexOfType(HttpServerFilter.class);
-            chain.set(codec, new StrictCodec(networkListener, limits, paths, provesLogin, times, requests));
-            // The idle filter must be in front of the codec, so that it sees the bytes of an incomplete head.
-            int idle = chain.indexOfType(IdleTimeoutFilter.class);
-            var idleFilter = chain.get(idle);
-            chain.remove(idle);
-            chain.add(codec, idleFilter);
-        });
+    /** Replaces the codec of a listener. */
+    @Override
+    public void setup(NetworkListener listener, FilterChainBuilder chain) {
+        int codec = chain.indexOfType(HttpServerFilter.class);
+        chain.set(codec, this);
+        // The idle filter must be in front of the codec, so that it sees the bytes of an incomplete head.
+        int idle = chain.indexOfType(IdleTimeoutFilter.class);
+        var idleFilter = chain.get(idle);
+        chain.remove(idle);
+        chain.add(codec, idleFilter);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class ConnectionLimits extends BaseFilter {
     private static final Logger log = LoggerFactory.getLogger(ConnectionLimits.class);
 
-    private final LimitHits limitHits = new LimitHits();
+    final LimitHits limitHits = new LimitHits();
     private final int most;
     private final int mostPerAddress;
     private final AtomicInteger open = new AtomicInteger();
@@ -36,16 +36,11 @@ final class ConnectionLimits extends BaseFilter {
     @Override
     public NextAction handleAccept(FilterChainContext context) throws IOException {
         Connection<?> connection = context.getConnection();
-        if (!(connection.getPeerAddress() instanceof InetSocketAddress client)) {
+        if (!(connection.getPeerAddress() instanceof InetSocketAddress client) || !tryOpen(client.getAddress())) {
             connection.terminateSilently();
             return context.getStopAction();
         }
-        InetAddress address = client.getAddress();
-        if (!tryOpen(address)) {
-            connection.terminateSilently();
-            return context.getStopAction();
-        }
-        CloseListener<Closeable, CloseType> leave = (closed, type) -> closed(address);
+        CloseListener<Closeable, CloseType> leave = (closed, type) -> closed(client.getAddress());
         connection.addCloseListener(leave);
         return context.getInvokeAction();
     }
@@ -72,11 +67,5 @@ final class ConnectionLimits extends BaseFilter {
         byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
     }
 
-    long limitHits(Key<?> limit) {
-        return limitHits.of(limit);
-    }
 
-    long refused() {
-        return limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS);
-    }
 }

@@ -41,7 +41,7 @@ public final class Connections {
             // Below the filter that ends idle connections, which must not see the bytes of an incomplete handshake.
             tls.ifPresent(filter -> {
                 chain.add(network + 1, filter);
-                chain.add(network + 1, new HandshakeQueue(handshakes, filter.failures()));
+                chain.add(network + 1, new HandshakeQueue(handshakes, filter.failures));
             });
             chain.add(network + 1, new ConnectionBudget(budget, nanos));
             chain.add(network + 1, limits);
@@ -68,14 +68,14 @@ public final class Connections {
 
     /** The number of connections that were closed because of a limit. */
     public long limitHits(Key<?> limit) {
-        return limits.limitHits(limit);
+        return limits.limitHits.of(limit);
     }
 
     /** What happened since the start, by name. */
     public Map<String, Long> counters() {
         return Map.of(
-                "connectionsRefused", limits.refused(),
+                "connectionsRefused", limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS),
                 "tlsHandshakesFailed",
-                        tls.map(filter -> filter.failures().count()).orElse(0L));
+                        tls.map(filter -> filter.failures.count()).orElse(0L));
     }
 }

@@ -51,7 +51,7 @@ final class TlsFilter extends SSLBaseFilter {
     private static final Attribute<SSLException> FAILURE =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.tls-failure");
 
-    private final HandshakeFailures failures;
+    final HandshakeFailures failures;
 
     TlsFilter(IdentityFiles identity) {
         super(new Engines(context(identity)).setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"}));
@@ -89,9 +89,6 @@ final class TlsFilter extends SSLBaseFilter {
         }
     }
 
-    HandshakeFailures failures() {
-        return failures;
-    }
 
     /** Whether received bytes belong to a handshake, which takes long, and not to a request. */
     static boolean isHandshake(Connection<?> connection, Buffer received) {

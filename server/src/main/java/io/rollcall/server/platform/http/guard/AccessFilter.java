@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import org.glassfish.grizzly.http.util.Header;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
@@ -35,8 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class AccessFilter extends BaseFilter {
     private static final Logger log = LoggerFactory.getLogger(AccessFilter.class);
 
-    private static final byte[] AUTHORIZATION = HeaderBytes.lowerCase("Authorization");
-
     /** The operator's change that a connection waits for. A connection has one request at a time. */
     private static final Attribute<AuditedChange> UNANSWERED =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.audited-change");
@@ -71,7 +70,7 @@ public final class AccessFilter extends BaseFilter {
             return context.getInvokeAction();
         }
         long began = refusals.nanos().getAsLong();
-        DataChunk header = authorization(request.getHeaders());
+        DataChunk header = request.getHeaders().getValue(Header.Authorization);
         if (header == null) {
             String token = route.tokenHeader().isEmpty() ? null : request.getHeader(route.tokenHeader());
             return token == null
@@ -100,14 +99,6 @@ public final class AccessFilter extends BaseFilter {
         return suspended;
     }
 
-    private static @Nullable DataChunk authorization(MimeHeaders headers) {
-        for (int i = 0; i < headers.size(); i++) {
-            if (HeaderBytes.names(headers.getName(i), AUTHORIZATION)) {
-                return headers.getValue(i);
-            }
-        }
-        return null;
-    }
 
     private void resume(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
         try {

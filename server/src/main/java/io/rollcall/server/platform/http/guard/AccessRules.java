@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what callers may send, and explains refusals. Pure functions. */
 final class AccessRules {
-    private static final int BUSY_SECONDS = 1;
     private static final int LOCKED_SECONDS = 60;
 
     private AccessRules() {}
@@ -55,9 +54,7 @@ final class AccessRules {
                         "Too many wrong passwords",
                         "too many wrong passwords for this name came from your address; try again in a minute",
                         LOCKED_SECONDS);
-            case BUSY ->
-                new Problem(
-                        503, "Overloaded", "too many passwords are waiting for their check; try again", BUSY_SECONDS);
+            case BUSY -> Problem.overloaded("too many passwords are waiting for their check");
         };
     }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.server.platform.http.wire.RequestDeadline;
+import org.glassfish.grizzly.http.util.Header;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.Route;
@@ -10,7 +12,7 @@ import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 
 /**
- * Answers the requests that a filter refuses before the {@code FastLane}, and measures them.
+ * Answers the requests that a filter refuses before the {@code FastLane}, measures them, and ends their connections.
  *
  * @param bodyMillis how long the rest of a refused body may take: a browser that cannot send all of it shows no answer
  */
@@ -19,7 +21,9 @@ public record FilterRefusals(RouteTable routes, LongSupplier nanos, long bodyMil
     NextAction refuse(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply, long began) {
         Route route = routes.of(request);
         boolean isFromPeer = route.isFromPeer(request);
-        ReplySender.refuseFromFilter(context, request, reply, bodyMillis);
+        request.getResponse().setHeader(Header.Connection, "close");
+        RequestDeadline.endWithin(context.getConnection(), bodyMillis);
+        ReplySender.sendFromFilter(context, request, reply);
         route.times().add(reply.status().getStatusCode(), isFromPeer, nanos.getAsLong() - began);
         return context.getStopAction();
     }

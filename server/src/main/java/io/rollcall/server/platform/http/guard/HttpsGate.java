@@ -13,13 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers 403 to plain HTTP at a port that speaks TLS, except for health probes, which often know no certificate. */
 public final class HttpsGate extends BaseFilter {
-    private final RouteTable routes;
     private final AuditLog audit;
     private final @Nullable AccessControl access;
     private final FilterRefusals refusals;
 
-    public HttpsGate(RouteTable routes, AuditLog audit, @Nullable AccessControl access, FilterRefusals refusals) {
-        this.routes = routes;
+    public HttpsGate(AuditLog audit, @Nullable AccessControl access, FilterRefusals refusals) {
         this.audit = audit;
         this.access = access;
         this.refusals = refusals;
@@ -30,7 +28,7 @@ public final class HttpsGate extends BaseFilter {
         if (!(context.getMessage() instanceof HttpContent content)
                 || !(content.getHttpHeader() instanceof HttpRequestPacket request)
                 || request.isSecure()
-                || routes.of(request).isForAnyone()) {
+                || refusals.routes().of(request).isForAnyone()) {
             return context.getInvokeAction();
         }
         Problem why = new Problem(

@@ -137,13 +137,6 @@ public record ReplySender(Workers workers, InFlight inFlight, Duration stalledCl
         context.notifyDownstream(HttpServerFilter.RESPONSE_COMPLETE_EVENT);
     }
 
-    /** Refuses a request from a filter, and ends its connection. The rest of the body may take {@code bodyMillis}. */
-    public static void refuseFromFilter(
-            FilterChainContext context, HttpRequestPacket request, Reply.Whole refusal, long bodyMillis) {
-        request.getResponse().setHeader(Header.Connection, "close");
-        RequestDeadline.endWithin(context.getConnection(), bodyMillis);
-        sendFromFilter(context, request, refusal);
-    }
 
     /** Ends a request whose answer is written, once the client has read enough of it. */
     void endOnceRead(NIOConnection connection, Response response) {
