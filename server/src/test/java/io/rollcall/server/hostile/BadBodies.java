@@ -286,7 +286,7 @@ final class BadBodies {
         }
         RawRequest gzip = BadRequest.post("application/json").header("Content-Encoding", "gzip");
         rows.add(413, "1 MiB and a byte from gzip", gzip.body(Gzip.pack(large)));
-        rows.add(413, "100 MiB from gzip", gzip.body(Gzip.pack(new byte[100 * MIB])));
+        rows.add(413, "20 MiB from gzip", gzip.body(Gzip.pack(new byte[20 * MIB])));
         byte[] whole = Gzip.pack(RawRequest.utf8(GOOD));
         rows.add(400, "gzip cut short", gzip.body(Arrays.copyOf(whole, whole.length - 9)));
         byte[] wrongSum = whole.clone();

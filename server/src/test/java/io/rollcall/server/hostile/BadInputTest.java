@@ -8,12 +8,11 @@ import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,18 +20,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadInputTest {
+    @AutoClose
     private final LocalNode node = new LocalNode();
 
-    @BeforeAll
-    void start() throws IOException {
+    @AutoClose
+    private final HttpConnection reader;
+
+    BadInputTest() throws IOException {
         for (String id : List.of("kept-1", "kept-2")) {
             BadRequest.register(id).sendTo(node).expect(204);
         }
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
+        reader = new HttpConnection(node.port());
+        reader.ask(HttpConnection.get("/health/live")).expect(200);
     }
 
     static Stream<BadRequest> bad() {
@@ -68,9 +67,7 @@ class BadInputTest {
                 .as("%s answered %s", bad, answer)
                 .isEqualTo("application/problem+json");
         JsonNode problem = answer.json();
-        List<String> fields = new ArrayList<>();
-        problem.fieldNames().forEachRemaining(fields::add);
-        assertThat(fields).containsExactly("type", "title", "status", "detail");
+        assertThat(problem.fieldNames()).toIterable().containsExactly("type", "title", "status", "detail");
         assertThat(problem.get("status").asInt()).isEqualTo(answer.status());
         assertThat(problem.get("title").asText()).isNotBlank();
         assertThat(problem.get("detail").asText())
@@ -83,28 +80,24 @@ class BadInputTest {
 
     /** Returns the full list without renewal times. */
     private String registry() throws IOException {
-        return node.getJson("/eureka/apps").expect(200).text().replaceAll("\"lastRenewalTimestamp\":\\d+", "");
+        return reader.ask(HttpConnection.get("/eureka/apps"))
+                .expect(200)
+                .text()
+                .replaceAll("\"lastRenewalTimestamp\":\\d+", "");
     }
 
     @Test
     void an_invalid_batch_item_fails_alone_and_changes_nothing() throws IOException {
         String before = registry();
-        StringBuilder items = new StringBuilder("{\"replicationList\":[");
-        StringBuilder results = new StringBuilder("{\"responseList\":[");
-        String comma = "";
-        for (Map.Entry<String, Integer> item : BadBatches.items().entrySet()) {
-            items.append(comma).append(item.getKey());
-            results.append(comma)
-                    .append("{\"statusCode\":")
-                    .append(item.getValue())
-                    .append('}');
-            comma = ",";
-        }
+        Map<String, Integer> items = BadBatches.items();
+        String batch = "{\"replicationList\":[" + String.join(",", items.keySet()) + "]}";
+        String results = items.values().stream()
+                .map(status -> "{\"statusCode\":" + status + "}")
+                .collect(Collectors.joining(","));
 
-        HttpAnswer answer =
-                RawRequest.json("POST", BadRequest.BATCH, items + "]}").sendTo(node);
+        HttpAnswer answer = RawRequest.json("POST", BadRequest.BATCH, batch).sendTo(node);
 
-        assertThat(answer.text()).isEqualTo(results + "]}");
+        assertThat(answer.text()).isEqualTo("{\"responseList\":[" + results + "]}");
         assertThat(registry()).isEqualTo(before);
     }
 

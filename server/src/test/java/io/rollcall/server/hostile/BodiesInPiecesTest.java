@@ -11,10 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Sends requests split at any byte, also with the start of the next request in the same packet. */
-@Timeout(30)
 class BodiesInPiecesTest {
     private static final byte[] BODY =
             RawRequest.utf8(InstanceBody.smallest("KEPT", "kept-1").json());

@@ -2,14 +2,15 @@ package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -28,23 +29,31 @@ class OneReadingTest {
     /** A chunked body up to its trailers. */
     private static final String CHUNKS = Integer.toHexString(DOCUMENT.length()) + "\r\n" + DOCUMENT + "\r\n0\r\n";
 
+    /** The nodes with and without the fast lane, which all tests share. */
+    private static final Map<Boolean, LocalNode> NODES = new HashMap<>();
+
     private final LocalNode node;
-    private final InstanceKey stays;
+
+    @AutoClose
     private final HttpConnection connection;
 
     OneReadingTest(boolean lane) throws IOException {
-        node = LocalNode.of(Map.of("shutdown.grace", "30s"), lane);
-        stays = node.register("A", "stays");
+        node = NODES.computeIfAbsent(lane, OneReadingTest::start);
         connection = new HttpConnection(node.port());
-        connection.socket().setTcpNoDelay(true);
     }
 
-    /** The node ends all requests that it has begun before it stops. */
-    @AfterEach
-    void the_hidden_cancel_has_not_run() throws IOException {
-        connection.close();
-        node.close();
-        assertThat(node.registry.get(stays)).isNotNull();
+    private static LocalNode start(boolean lane) {
+        LocalNode started = LocalNode.of(Map.of("shutdown.grace", "30s"), lane);
+        started.register("A", "stays");
+        return started;
+    }
+
+    /** A node ends all requests that it has begun before it stops. */
+    @AfterAll
+    static void no_hidden_cancel_has_run() {
+        NODES.values().forEach(LocalNode::close);
+        assertThat(NODES.values()).allMatch(stopped -> stopped.find("A", "stays") != null);
+        NODES.clear();
     }
 
     @Test

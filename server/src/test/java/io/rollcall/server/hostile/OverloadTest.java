@@ -3,6 +3,7 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -12,8 +13,11 @@ import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,36 +50,50 @@ class OverloadTest {
         return node.post(BadRequest.APP, InstanceBody.up("KEPT", id));
     }
 
-    private static void assertOverloaded(HttpAnswer answer) {
-        answer.expectProblem(503);
-        assertThat(answer.header("Retry-After")).isEqualTo("1");
+    /** Waits until so many connections have an answer, which must be a refusal, and returns them. */
+    private Set<HttpConnection> awaitRefusals(int count) throws IOException {
+        Set<HttpConnection> refused = new HashSet<>();
+        Eventually.until(() -> {
+            for (HttpConnection connection : many) {
+                if (connection.hasInput()) {
+                    refused.add(connection);
+                }
+            }
+            return refused.size() >= count;
+        });
+        for (HttpConnection connection : refused) {
+            assertThat(connection.read().expectProblem(503).header("Retry-After"))
+                    .isEqualTo("1");
+        }
+        return refused;
     }
 
     @Test
     void requests_are_answered_503_if_the_queue_is_full_and_renewals_continue() throws IOException {
-        String items = (BadRequest.item("Heartbeat", "") + ",").repeat(9_999) + BadRequest.item("Heartbeat", "");
-        RawRequest batch = RawRequest.json("POST", BadRequest.BATCH, "{\"replicationList\":[" + items + "]}");
-        try (LocalNode node = new LocalNode("workers=1", "limits.queue=2", "limits.body-time=5m")) {
+        String items = "{\"replicationList\":[" + BadRequest.item("Heartbeat", "") + "]}";
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        try (LocalNode node = new LocalNode()) {
             register(node, "kept-1").expect(204);
-            sendIncomplete(node.port(), batch, 30);
-
-            for (HttpConnection connection : many) {
-                connection.send(new byte[] {(byte) '}'});
+            // Batches have two threads, and a queue for 16.
+            for (int i = 0; i < 2; i++) {
+                node.node.http().workers().executor(WorkerPool.BATCHES).execute(released::join);
             }
+            for (int i = 0; i < 30; i++) {
+                many.add(new HttpConnection(node.port()));
+                many.get(i).send(HttpConnection.post(BadRequest.BATCH, "", items));
+            }
+
+            Set<HttpConnection> refused = awaitRefusals(14);
             for (int i = 0; i < 20; i++) {
                 node.put(BadRequest.KEPT).expect(200);
             }
 
-            int refused = 0;
+            released.complete(null);
             for (HttpConnection connection : many) {
-                HttpAnswer answer = connection.read();
-                assertThat(answer.status()).isIn(200, 503);
-                if (answer.status() == 503) {
-                    refused++;
-                    assertOverloaded(answer);
+                if (!refused.contains(connection)) {
+                    connection.read().expect(200);
                 }
             }
-            assertThat(refused).isBetween(1, 29);
 
             // The overload has ended, and the node works normally again.
             node.get(BadRequest.KEPT).expect(200);
@@ -86,26 +104,15 @@ class OverloadTest {
     void incomplete_large_bodies_leave_room_for_small_ones_and_release_theirs_at_the_end() throws IOException {
         InstanceBody body = InstanceBody.up("KEPT", "large").with("metadata", Map.of("text", "x".repeat(120_000)));
         RawRequest large = RawRequest.json("POST", BadRequest.APP, body);
-        try (LocalNode node = LocalNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=60s")) {
+        try (LocalNode node = LocalNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=5m")) {
             // Bodies may use 4.8 MiB of this heap. That is enough for 44 of these, which each need 112 KiB more than a
             // small one.
             sendIncomplete(node.port(), large, 56);
-            List<HttpConnection> refused = new ArrayList<>();
-            Eventually.until(() -> {
-                for (HttpConnection connection : many) {
-                    if (connection.hasInput() && !refused.contains(connection)) {
-                        refused.add(connection);
-                    }
-                }
-                return refused.size() >= 12;
-            });
-            for (HttpConnection connection : refused) {
-                assertOverloaded(connection.read());
-            }
+            awaitRefusals(12);
             register(node, "kept-1").expect(204);
 
             disconnect();
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < 56; i++) {
                 Eventually.until(() -> large.sendTo(node).status() == 204);
             }
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.protocol.metrics.ScrapedPage;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
@@ -26,19 +27,24 @@ class SlowClientsTest {
     private static final Duration BODY_TIME = Duration.ofSeconds(1);
     private static final int DOCUMENT_KIB = 32;
     private static final int BATCH_KIB = 64;
+    private static final byte[] ENDLESS_HEAD = RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: ");
+    private static final RawRequest CHUNKED =
+            BadRequest.post("application/json").header("Transfer-Encoding", "chunked");
 
     private LocalNode node = start(Duration.ofMinutes(5));
     private final List<HttpConnection> slow = new ArrayList<>();
     private final BackgroundTasks clock = new BackgroundTasks(1);
 
     private static LocalNode start(Duration bodyTime) {
-        LocalNode started = new LocalNode(
-                "workers=4",
-                "cache-mib=0",
-                "shutdown.grace=5m",
-                "limits.body-time=" + bodyTime.toMillis() + "ms",
-                "limits.document-kib=" + DOCUMENT_KIB,
-                "limits.batch-kib=" + BATCH_KIB);
+        LocalNode started = LocalNode.with(
+                        "workers=4",
+                        "cache-mib=0",
+                        "shutdown.grace=5m",
+                        "limits.body-time=" + bodyTime.toMillis() + "ms",
+                        "limits.document-kib=" + DOCUMENT_KIB,
+                        "limits.batch-kib=" + BATCH_KIB)
+                .tuning(new HttpTuning(Eventually.PATIENCE, Eventually.PATIENCE, true))
+                .start();
         started.register("KEPT", "kept-1");
         return started;
     }
@@ -60,15 +66,18 @@ class SlowClientsTest {
         node.close();
     }
 
-    private void register(String app, String id, String metadata) {
-        InstanceBody body = InstanceBody.up(app, id).with("metadata", Map.of("text", metadata));
-        node.post("/eureka/apps/" + app, body).expect(204);
-    }
-
     private HttpConnection open(int receiveBuffer) throws IOException {
         HttpConnection connection = new HttpConnection(node.port(), receiveBuffer);
         slow.add(connection);
         return connection;
+    }
+
+    /** Opens connections that each send these bytes. */
+    private List<HttpConnection> send(int count, byte[] bytes) throws IOException {
+        for (int i = 0; i < count; i++) {
+            open(0).trySending(bytes);
+        }
+        return List.copyOf(slow.subList(slow.size() - count, slow.size()));
     }
 
     private static RawRequest announced(int length) {
@@ -88,21 +97,17 @@ class SlowClientsTest {
         }
     }
 
-    /** Sends one byte every 50 ms on all slow connections until the test ends. */
-    private void dribble(int value) {
-        clock.every(
-                Duration.ofMillis(50),
-                Duration.ZERO,
-                () -> slow.forEach(connection -> connection.trySending((byte) value)));
+    /** Sends one byte every 50 ms on all connections that are open now, until the test ends. */
+    private void dribble() {
+        List<HttpConnection> dribbling = List.copyOf(slow);
+        clock.every(Duration.ofMillis(50), Duration.ZERO, () -> dribbling.forEach(each -> each.trySending((byte) 'x')));
     }
 
     @Test
     void incomplete_heads_and_bodies_do_not_delay_other_clients() throws IOException {
-        for (int i = 0; i < 20; i++) {
-            open(0).trySending(announced(10_000).bytes());
-            open(0).trySending(RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: "));
-        }
-        dribble('x');
+        send(20, announced(10_000).bytes());
+        send(20, ENDLESS_HEAD);
+        dribble();
         quickRequests(70);
         for (HttpConnection connection : slow) {
             assertThat(connection.hasInput()).isFalse();
@@ -110,45 +115,28 @@ class SlowClientsTest {
     }
 
     @Test
-    void bodies_sent_byte_by_byte_are_answered_408() throws IOException {
+    void bodies_that_come_too_slowly_are_answered_408_and_endless_heads_are_cut_off() throws IOException {
+        // All three kinds wait for the same time limit together.
         limitTime();
-        for (int i = 0; i < 20; i++) {
-            open(0).trySending(announced(10_000).bytes());
+        List<HttpConnection> heads = send(20, ENDLESS_HEAD);
+        List<HttpConnection> bodies = send(20, announced(10_000).bytes());
+        dribble();
+        List<HttpConnection> withoutFirstChunk = new ArrayList<>();
+        for (String begun : List.of("", "5", "5;name=")) {
+            HttpConnection connection = open(0);
+            connection.trySending(CHUNKED.bytes());
+            connection.trySending(RawRequest.utf8(begun));
+            withoutFirstChunk.add(connection);
         }
-        dribble(' ');
 
-        for (HttpConnection connection : slow) {
+        for (HttpConnection connection : bodies) {
             connection.read().expectProblem(408, "1000 ms");
             assertThat(connection.rest()).isEmpty();
         }
-    }
-
-    @Test
-    void a_chunked_body_whose_first_chunk_never_comes_is_answered_408() throws IOException {
-        limitTime();
-        byte[] head = BadRequest.post("application/json")
-                .header("Transfer-Encoding", "chunked")
-                .bytes();
-        for (String begun : List.of("", "5", "5;name=")) {
-            HttpConnection connection = open(0);
-            connection.trySending(head);
-            connection.trySending(RawRequest.utf8(begun));
-        }
-
-        for (HttpConnection connection : slow) {
+        for (HttpConnection connection : withoutFirstChunk) {
             connection.read().expect(408);
         }
-    }
-
-    @Test
-    void connections_with_endless_heads_are_closed() throws IOException {
-        limitTime();
-        for (int i = 0; i < 20; i++) {
-            open(0).trySending(RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: "));
-        }
-        dribble('x');
-
-        for (HttpConnection connection : slow) {
+        for (HttpConnection connection : heads) {
             assertThat(connection.rest()).isEmpty();
         }
         Eventually.until(
@@ -176,11 +164,8 @@ class SlowClientsTest {
 
     @Test
     void an_endless_body_is_rejected_at_the_size_limit() throws Exception {
-        limitTime();
         HttpConnection connection = open(0);
-        connection.trySending(BadRequest.post("application/json")
-                .header("Transfer-Encoding", "chunked")
-                .bytes());
+        connection.trySending(CHUNKED.bytes());
         AtomicInteger sent = new AtomicInteger();
         Thread endless = new Thread(() -> {
             byte[] chunk = RawRequest.utf8("400\r\n" + " ".repeat(1_024) + "\r\n");
@@ -206,7 +191,8 @@ class SlowClientsTest {
     @Test
     void clients_that_never_read_do_not_delay_others() throws IOException {
         for (int i = 0; i < 60; i++) {
-            register("LARGE", "large-" + i, "x".repeat(30_000));
+            node.register(
+                    LocalNode.instance("LARGE", "large-" + i).withMoreMetadata(Map.of("text", "x".repeat(30_000))));
         }
         for (String accept : List.of("application/json", "application/xml")) {
             for (String path : List.of("/eureka/apps", "/eureka/apps/LARGE", "/eureka/apps/delta")) {
@@ -259,10 +245,7 @@ class SlowClientsTest {
     @Test
     void a_body_with_an_invalid_second_chunk_is_answered_400() throws IOException {
         HttpConnection connection = open(0);
-        connection.trySending(BadRequest.post("application/json")
-                .header("Transfer-Encoding", "chunked")
-                .framed(RawRequest.utf8("1\r\n{\r\n"))
-                .bytes());
+        connection.trySending(CHUNKED.framed(RawRequest.utf8("1\r\n{\r\n")).bytes());
         // This answer shows that the node has also read the first chunk.
         quickRequests(1);
         connection.trySending(RawRequest.utf8("xyz\r\n"));

@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,14 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that the upper-case form of a name does not depend on the locale of the node or the client, such as Turkish or
  * Lithuanian.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnicodeNamesTest {
     private final Locale before = Locale.getDefault();
+
+    @AutoClose
     private final LocalNode node = new LocalNode();
 
     @AfterEach
-    void stop() {
+    void restoreLocale() {
         Locale.setDefault(before);
-        node.close();
     }
 
     @ParameterizedTest

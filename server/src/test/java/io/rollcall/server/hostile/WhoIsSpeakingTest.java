@@ -6,12 +6,14 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.RawRequest;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the replication header is accepted only on nodes that listen on loopback, whatever other headers say. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WhoIsSpeakingTest {
     private static final String EUREKA = "x-netflix-discovery-replication";
     /** A renewal with an older timestamp. It is accepted from a client and answered 409 to a peer. */
@@ -32,7 +34,7 @@ class WhoIsSpeakingTest {
         return node.node.registry().eurekaPeers().totals().refused();
     }
 
-    @BeforeEach
+    @BeforeAll
     void start() {
         for (LocalNode node : List.of(development, open)) {
             BadRequest.register("kept-1").sendTo(node).expect(204);
@@ -56,10 +58,11 @@ class WhoIsSpeakingTest {
     @ValueSource(strings = {"TRUE", "True", "1", "yes", "false", "", "true, true", "true;q=1", "\"true\""})
     void any_header_value_except_true_marks_a_client(String value) {
         for (LocalNode node : List.of(development, open)) {
+            long refused = refused(node);
             for (String header : List.of(EUREKA, "X-Replication")) {
                 RawRequest.of("PUT", OLDER).header(header, value).sendTo(node).expect(200);
             }
-            assertThat(refused(node)).isZero();
+            assertThat(refused(node)).isEqualTo(refused);
         }
     }
 
@@ -83,13 +86,14 @@ class WhoIsSpeakingTest {
     @MethodSource("writes")
     void a_node_reachable_from_other_hosts_rejects_and_counts_replicated_requests(RawRequest write) {
         String before = all(open);
+        long refused = refused(open);
         List<RawRequest> requests = disguised(write);
 
         for (RawRequest request : requests) {
             request.sendTo(open).expectProblem(403, "loopback");
         }
 
-        assertThat(refused(open)).isEqualTo(requests.size());
+        assertThat(refused(open)).isEqualTo(refused + requests.size());
         assertThat(all(open)).isEqualTo(before);
     }
 

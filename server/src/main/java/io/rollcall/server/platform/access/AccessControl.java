@@ -13,14 +13,21 @@ import java.util.function.Predicate;
  *
  * @param admitsAnonymous whether callers without known credentials may do everything
  */
-public record AccessControl(Credentials credentials, AccessFileReloads reloads, VipRules vips, AuditLog audit, UnsecuredCallers unsecured, boolean admitsAnonymous) {
+public record AccessControl(
+        Credentials credentials,
+        AccessFileReloads reloads,
+        VipRules vips,
+        AuditLog audit,
+        UnsecuredCallers unsecured,
+        boolean admitsAnonymous) {
     /**
      * Reads the access file.
      *
      * @param isRegistered tests whether an application has instances; the name is in upper case
      * @throws InvalidConfigException if the file is wrong
      */
-    public static AccessControl open(Path file, Config config, Environment environment, Predicate<String> isRegistered) {
+    public static AccessControl open(
+            Path file, Config config, Environment environment, Predicate<String> isRegistered) {
         AccessFile first = read(file);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());
         Credentials credentials = new Credentials(first, environment.loop("passwords"), tokens);
@@ -46,13 +53,8 @@ public record AccessControl(Credentials credentials, AccessFileReloads reloads, 
         reloads.start();
     }
 
-
-
     /** Present while the file has an error, and an older version is in use. */
     public Optional<String> warning() {
         return reloads.warning();
     }
-
-
-
 }

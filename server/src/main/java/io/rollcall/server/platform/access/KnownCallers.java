@@ -39,7 +39,6 @@ final class KnownCallers {
         }
     }
 
-
     boolean hasName(String name) {
         return byName.containsKey(name);
     }

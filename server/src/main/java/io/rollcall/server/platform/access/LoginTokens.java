@@ -1,8 +1,8 @@
 package io.rollcall.server.platform.access;
 
-import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
+import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

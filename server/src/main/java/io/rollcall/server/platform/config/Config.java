@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +60,6 @@ public final class Config {
                 given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, log::info) : given));
         return new Config(withDefaults(keys, found)).checked();
     }
-
 
     /** Returns the defaults, overridden by the given values of core keys. For tests and embedding. */
     public static Config of(Map<String, String> values) {
@@ -144,7 +142,8 @@ public final class Config {
     /** One line for each key, with its value and source. */
     public List<String> describe() {
         return settings.keySet().stream()
-                .map(key -> String.format("%-28s %-16s (%s)", key.name(), shown(key), setting(key).source()))
+                .map(key -> String.format(
+                        "%-28s %-16s (%s)", key.name(), shown(key), setting(key).source()))
                 .toList();
     }
 

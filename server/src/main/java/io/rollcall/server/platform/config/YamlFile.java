@@ -23,7 +23,8 @@ record YamlFile(KeyTable keys, YAMLParser parser, String source, Map<String, Raw
             .build();
 
     /** Returns the values by key name, and adds a warning for each ignored part. */
-    static Map<String, RawValue> read(KeyTable keys, String text, String source, List<String> warnings) throws IOException {
+    static Map<String, RawValue> read(KeyTable keys, String text, String source, List<String> warnings)
+            throws IOException {
         try (YAMLParser parser = YAML.createParser(text)) {
             YamlFile file = new YamlFile(keys, parser, source, new LinkedHashMap<>(), warnings);
             JsonToken root = parser.nextToken();

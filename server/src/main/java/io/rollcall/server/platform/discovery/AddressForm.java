@@ -57,7 +57,6 @@ public enum AddressForm {
         return scheme + "://" + host + ":" + port + defaultPath;
     }
 
-
     /** @param text the address as configured, for messages */
     PeerAddress address(String text, String resolved) {
         try {

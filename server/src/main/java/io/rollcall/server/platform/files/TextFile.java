@@ -12,7 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * A text file that people edit. It is UTF-8, or UTF-16 if it starts with that byte order mark. Byte order marks are

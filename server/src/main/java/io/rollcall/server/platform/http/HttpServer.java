@@ -19,7 +19,6 @@ import io.rollcall.server.platform.http.reply.AsyncResponses;
 import io.rollcall.server.platform.http.reply.InFlight;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ReplySender;
-import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
@@ -104,8 +103,15 @@ public final class HttpServer implements AutoCloseable {
         connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), shared.budget(), System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         listener.registerAddOn(new StrictCodec(
-                listener, config, shared.tuning().firstByte(), plainPaths(routes, contextPath), this::provesLogin, times, requests));
-        FilterRefusals refusals = new FilterRefusals(routes, System::nanoTime, config.get(Keys.LIMIT_BODY_TIME).toMillis());
+                listener,
+                config,
+                shared.tuning().firstByte(),
+                plainPaths(routes, contextPath),
+                this::provesLogin,
+                times,
+                requests));
+        FilterRefusals refusals = new FilterRefusals(
+                routes, System::nanoTime, config.get(Keys.LIMIT_BODY_TIME).toMillis());
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
             AuditLog audit = access == null ? new AuditLog(System::nanoTime) : access.audit();
             insertAfterCodec(new HttpsGate(audit, access, refusals));

@@ -39,7 +39,8 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
             List<KeyValuePair> pairs = event.getKeyValuePairs();
             if (pairs != null) {
                 for (KeyValuePair pair : pairs) {
-                    boolean isNumber = pair.value instanceof Integer || pair.value instanceof Long || pair.value instanceof Double;
+                    boolean isNumber =
+                            pair.value instanceof Integer || pair.value instanceof Long || pair.value instanceof Double;
                     json.writeObjectField(pair.key, isNumber ? pair.value : String.valueOf(pair.value));
                 }
             }
@@ -53,7 +54,6 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
         }
         return ControlCharacters.escapeInJson(line + "\n").getBytes(StandardCharsets.UTF_8);
     }
-
 
     @Override
     public byte[] footerBytes() {

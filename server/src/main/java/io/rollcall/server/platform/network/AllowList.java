@@ -52,7 +52,6 @@ public record AllowList(List<Entry> entries) {
         }
     }
 
-
     /** Parses the value of {@code health.allow}; a blank value permits nothing. */
     public static AllowList parse(String text) {
         List<Entry> entries = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.rollcall.server.platform.tls;
 
-import io.rollcall.server.platform.discovery.PeerSource;
-import java.security.cert.X509Certificate;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.IdentityFiles;
@@ -11,7 +9,9 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.discovery.PeerSource;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
@@ -100,6 +100,7 @@ public final class TlsFiles {
     static boolean isForLookedUpName(Config config, X509Certificate certificate) {
         CertificateNames names = CertificateNames.of(certificate);
         return config.get(Keys.PEERS).stream()
-                .anyMatch(source -> source instanceof PeerSource.Name name && names.include(name.host().replaceFirst("\\.$", "")));
+                .anyMatch(source -> source instanceof PeerSource.Name name
+                        && names.include(name.host().replaceFirst("\\.$", "")));
     }
 }

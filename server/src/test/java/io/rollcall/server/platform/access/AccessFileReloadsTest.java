@@ -2,9 +2,7 @@ package io.rollcall.server.platform.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,15 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Changes the access file of a running node, whose clock is simulated. */
 class AccessFileReloadsTest {
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger(AccessFileReloads.class);
     private static final String LINE = "orders read " + GeneratedSecret.of("a").text() + "\n";
 
     @TempDir
@@ -28,13 +24,13 @@ class AccessFileReloadsTest {
 
     private final ManualLoop loop = new ManualLoop();
     private final List<Integer> versions = new ArrayList<>();
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
     private Path file = folder;
+
+    @AutoClose
+    private final CapturedLog log = new CapturedLog(AccessFileReloads.class.getName());
 
     @BeforeEach
     void start() throws IOException {
-        logged.start();
-        LOG.addAppender(logged);
         file = Files.writeString(folder.resolve("access"), LINE);
         new AccessFileReloads(
                         file,
@@ -44,20 +40,8 @@ class AccessFileReloadsTest {
                 .start();
     }
 
-    @AfterEach
-    void stopListening() {
-        LOG.detachAppender(logged);
-    }
-
     private void pass(int seconds) {
         loop.advance(Duration.ofSeconds(seconds));
-    }
-
-    private List<String> errors() {
-        return logged.list.stream()
-                .filter(event -> event.getLevel().levelStr.equals("ERROR"))
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
     }
 
     @Test
@@ -70,14 +54,14 @@ class AccessFileReloadsTest {
         assertThat(versions).containsExactly(2);
         pass(10);
         assertThat(versions).hasSize(1);
-        assertThat(errors()).isEmpty();
+        assertThat(log.linesWith("ERROR ")).isEmpty();
     }
 
     @Test
     void a_wrong_file_is_logged_once_and_the_last_good_one_stays() throws IOException {
         Files.writeString(file, LINE + "cart raed sha256:" + "a".repeat(64));
         pass(60);
-        assertThat(errors())
+        assertThat(log.linesWith("ERROR "))
                 .singleElement()
                 .asString()
                 .contains(file + ", line 2: 'raed' is no role")
@@ -85,13 +69,17 @@ class AccessFileReloadsTest {
 
         Files.delete(file);
         pass(60);
-        assertThat(errors()).hasSize(2).last().asString().contains("cannot be read: the file does not exist");
+        assertThat(log.linesWith("ERROR "))
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("cannot be read: the file does not exist");
         assertThat(versions).isEmpty();
 
         Files.writeString(file, LINE);
         pass(2);
         assertThat(versions).containsExactly(1);
-        assertThat(errors()).hasSize(2);
+        assertThat(log.linesWith("ERROR ")).hasSize(2);
     }
 
     @Test

@@ -1,10 +1,9 @@
 package io.rollcall.server.platform.access;
 
-import java.util.Map;
-import io.rollcall.server.platform.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
 import java.nio.charset.Charset;
@@ -12,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -53,13 +52,9 @@ class CredentialsTest {
         return basic(credentials, StandardCharsets.UTF_8);
     }
 
-    private CompletableFuture<Verdict> begin(String header, InetAddress address) {
-        return credentials.check(header, address);
-    }
-
     /** The name that a header belongs to, or why it was refused. */
     private String check(String header) {
-        CompletableFuture<Verdict> result = begin(header, HERE);
+        CompletableFuture<Verdict> result = credentials.check(header, HERE);
         loop.settle();
         return text(result);
     }
@@ -138,7 +133,7 @@ class CredentialsTest {
 
     @Test
     void a_secret_that_is_removed_during_its_check_is_unknown() {
-        CompletableFuture<Verdict> result = begin(basic("shop:shop-secret"), HERE);
+        CompletableFuture<Verdict> result = credentials.check(basic("shop:shop-secret"), HERE);
         credentials.replace(AccessFile.EMPTY);
         loop.settle();
 
@@ -160,10 +155,10 @@ class CredentialsTest {
     @Test
     void a_wrong_password_is_checked_once_a_minute() {
         check(basic("shop:wrong"));
-        assertThat(begin(basic("shop:wrong"), HERE)).isCompletedWithValue(Verdict.Refused.UNKNOWN);
+        assertThat(credentials.check(basic("shop:wrong"), HERE)).isCompletedWithValue(Verdict.Refused.UNKNOWN);
 
         loop.advance(Duration.ofSeconds(61));
-        assertThat(begin(basic("shop:wrong"), HERE)).isNotDone();
+        assertThat(credentials.check(basic("shop:wrong"), HERE)).isNotDone();
     }
 
     @Test
@@ -178,7 +173,8 @@ class CredentialsTest {
 
         assertThat(check(basic("shop:also-generated"))).isEqualTo("shop");
         assertThat(check(basic("kiosk:gr\u00fcn:1"))).isEqualTo("kiosk");
-        CompletableFuture<Verdict> elsewhere = begin(basic("shop:shop-secret"), InetAddress.getByName("10.0.0.1"));
+        CompletableFuture<Verdict> elsewhere =
+                credentials.check(basic("shop:shop-secret"), InetAddress.getByName("10.0.0.1"));
         loop.settle();
         assertThat(text(elsewhere)).isEqualTo("shop");
 
@@ -188,18 +184,19 @@ class CredentialsTest {
 
     @Test
     void requests_with_one_password_share_its_check_and_at_most_100_passwords_wait() throws Exception {
-        CompletableFuture<Verdict> first = begin(basic("shop:shop-secret"), HERE);
-        assertThat(begin(basic("shop:shop-secret"), HERE)).isSameAs(first);
+        CompletableFuture<Verdict> first = credentials.check(basic("shop:shop-secret"), HERE);
+        assertThat(credentials.check(basic("shop:shop-secret"), HERE)).isSameAs(first);
         for (int i = 1; i < 100; i++) {
             InetAddress address = InetAddress.getByName("10.0.0." + i);
-            assertThat(begin(basic("shop:wrong-" + i), address)).isNotDone();
+            assertThat(credentials.check(basic("shop:wrong-" + i), address)).isNotDone();
         }
-        assertThat(begin(basic("shop:late"), InetAddress.getByName("10.0.1.1")))
+        assertThat(credentials.check(basic("shop:late"), InetAddress.getByName("10.0.1.1")))
                 .isCompletedWithValue(Verdict.Refused.BUSY);
-        assertThat(begin(basic("shop:also-generated"), HERE)).isDone();
+        assertThat(credentials.check(basic("shop:also-generated"), HERE)).isDone();
 
         loop.settle();
         assertThat(text(first)).isEqualTo("shop");
-        assertThat(begin(basic("shop:late"), InetAddress.getByName("10.0.1.1"))).isNotDone();
+        assertThat(credentials.check(basic("shop:late"), InetAddress.getByName("10.0.1.1")))
+                .isNotDone();
     }
 }

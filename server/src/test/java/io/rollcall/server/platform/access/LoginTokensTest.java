@@ -1,18 +1,17 @@
 package io.rollcall.server.platform.access;
 
-import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.config.Config;
 import static io.rollcall.server.platform.access.LoginTokens.Use.NACOS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,6 +95,7 @@ class LoginTokensTest {
 
         assertThat(alone(key).owner(NACOS, before, file(LINE))).isNotNull();
         assertThat(alone().owner(NACOS, before, file(LINE))).isNull();
-        assertThat(alone(key, "cluster-secret-file=secret").owner(NACOS, before, file(LINE))).isNull();
+        assertThat(alone(key, "cluster-secret-file=secret").owner(NACOS, before, file(LINE)))
+                .isNull();
     }
 }

@@ -1,15 +1,14 @@
 package io.rollcall.server.platform.access;
 
-import java.util.Map;
-import io.rollcall.server.platform.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.config.Config;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.server.node.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,17 +73,8 @@ class EnvironmentVariablesTest {
 
     @Test
     void variables_of_other_programs_give_one_warning() {
-        Map<String, RawValue> found = read(Map.of(
-                "ROLLCALL_JAR",
-                "x.jar",
-                "ROLLCALL_VERSION",
-                "1",
-                "ROLLCALL_PORT",
-                "1",
-                "ROLLCALL_CONFIG",
-                "x",
-                "JAR",
-                "y"));
+        Map<String, RawValue> found = read(LocalNode.settings(
+                "ROLLCALL_JAR=x.jar", "ROLLCALL_VERSION=1", "ROLLCALL_PORT=1", "ROLLCALL_CONFIG=x", "JAR=y"));
 
         assertThat(found).containsOnlyKeys("port");
         assertThat(warnings).singleElement().asString().contains("ROLLCALL_JAR, ROLLCALL_VERSION;");

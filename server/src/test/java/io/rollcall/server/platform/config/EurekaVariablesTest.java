@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.Features;
+import io.rollcall.server.node.LocalNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,23 +79,15 @@ class EurekaVariablesTest {
         List<String> warnings = new ArrayList<>();
 
         Map<String, RawValue> found = EurekaVariables.read(
-                Map.of(
-                        EurekaVariables.SWITCH,
-                        "true",
-                        "SERVER_PORT",
-                        "9000",
-                        "server.port",
-                        "9001",
-                        "SERVER_ADDRESS",
-                        "0.0.0.0",
-                        "SPRING_SECURITY_USER_PASSWORD",
-                        "s3cret",
-                        "EUREKA_CLIENT_FETCH_REGISTRY",
-                        "false",
-                        "EUREKA_SERVICE_HOST",
-                        "10.0.0.1",
-                        "SPRING_PROFILES_ACTIVE",
-                        "docker"),
+                LocalNode.settings(
+                        EurekaVariables.SWITCH + "=true",
+                        "SERVER_PORT=9000",
+                        "server.port=9001",
+                        "SERVER_ADDRESS=0.0.0.0",
+                        "SPRING_SECURITY_USER_PASSWORD=s3cret",
+                        "EUREKA_CLIENT_FETCH_REGISTRY=false",
+                        "EUREKA_SERVICE_HOST=10.0.0.1",
+                        "SPRING_PROFILES_ACTIVE=docker"),
                 warnings);
 
         assertThat(found).containsOnly(Map.entry("port", RawValue.of("9000", "environment variable SERVER_PORT")));

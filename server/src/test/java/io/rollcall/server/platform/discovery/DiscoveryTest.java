@@ -2,10 +2,8 @@ package io.rollcall.server.platform.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -17,34 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** Discovery with scripted DNS answers and a simulated clock. */
 class DiscoveryTest {
-    private static final Logger LOG = (Logger) LoggerFactory.getLogger(Discovery.class);
-
     @TempDir
     Path folder = Path.of(".");
 
     private final ScriptedDns dns = new ScriptedDns();
     private final ManualLoop loop = new ManualLoop();
     private final List<Set<PeerAddress>> told = new ArrayList<>();
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
-    @BeforeEach
-    void listen() {
-        logged.start();
-        LOG.addAppender(logged);
-    }
-
-    @AfterEach
-    void fallSilent() {
-        LOG.detachAppender(logged);
-    }
+    @AutoClose
+    private final CapturedLog log = new CapturedLog(Discovery.class.getName());
 
     private Discovery started(String peers) {
         Discovery discovery = new Discovery(
@@ -63,13 +48,6 @@ class DiscoveryTest {
 
     private Set<PeerAddress> last() {
         return told.get(told.size() - 1);
-    }
-
-    private List<String> logged(String words) {
-        return logged.list.stream()
-                .map(ILoggingEvent::getFormattedMessage)
-                .filter(line -> line.contains(words))
-                .toList();
     }
 
     @Test
@@ -150,12 +128,12 @@ class DiscoveryTest {
 
         assertThat(last()).isEqualTo(peers("http://10.0.0.1:8761"));
         assertThat(discovery.states().get(0).failure()).contains("nobody answers");
-        assertThat(logged("nobody answers")).singleElement().asString().contains("its last good answer stands");
+        assertThat(log.linesWith("nobody answers")).singleElement().asString().contains("its last good answer stands");
 
         dns.away = false;
         pass(600);
         assertThat(discovery.states().get(0).failure()).isEmpty();
-        assertThat(logged("names [http://10.0.0.1:8761] again")).hasSize(1);
+        assertThat(log.linesWith("names [http://10.0.0.1:8761] again")).hasSize(1);
         assertThat(told).hasSize(2);
     }
 
@@ -181,7 +159,7 @@ class DiscoveryTest {
         pass(10);
 
         assertThat(last()).isEqualTo(peers("http://10.0.0.1:8761"));
-        assertThat(logged("300 peers")).hasSize(1);
+        assertThat(log.linesWith("300 peers")).hasSize(1);
     }
 
     @Test
@@ -226,19 +204,19 @@ class DiscoveryTest {
 
         Files.writeString(file, "# nobody\n");
         pass(30);
-        assertThat(logged("it names no peer")).hasSize(1);
+        assertThat(log.linesWith("it names no peer")).hasSize(1);
         Files.writeString(file, "http://b:1\nhttp://c\n");
         pass(30);
-        assertThat(logged("'http://c' has no host and port")).hasSize(1);
+        assertThat(log.linesWith("'http://c' has no host and port")).hasSize(1);
         Files.write(file, new byte[] {(byte) 0xff, 0});
         pass(30);
-        assertThat(logged("the file is not text")).hasSize(1);
+        assertThat(log.linesWith("the file is not text")).hasSize(1);
         Files.writeString(file, "#".repeat(70_000));
         pass(30);
-        assertThat(logged("the file is larger than")).hasSize(1);
+        assertThat(log.linesWith("the file is larger than")).hasSize(1);
         Files.delete(file);
         pass(30);
-        assertThat(logged("the file does not exist")).hasSize(1);
+        assertThat(log.linesWith("the file does not exist")).hasSize(1);
         assertThat(told).containsExactly(Set.of(), peers("http://b:1"));
         assertThat(discovery.states().get(0).failure()).contains("the file does not exist");
 

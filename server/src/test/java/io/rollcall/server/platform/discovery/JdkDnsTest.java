@@ -1,10 +1,9 @@
 package io.rollcall.server.platform.discovery;
 
-import io.rollcall.testkit.Eventually;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -12,9 +11,9 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real DNS client against a name server in the test. */
@@ -34,7 +33,8 @@ class JdkDnsTest {
         }
 
         List<Dns.Target> ask() throws IOException {
-            return new JdkDns("dns://127.0.0.1:" + socket.getLocalPort(), Eventually.PATIENCE).targets("_rollcall._tcp.example.org");
+            return new JdkDns("dns://127.0.0.1:" + socket.getLocalPort(), Eventually.PATIENCE)
+                    .targets("_rollcall._tcp.example.org");
         }
 
         private void serve() {
@@ -100,8 +100,7 @@ class JdkDnsTest {
     void the_targets_of_a_service_come_from_its_srv_records() throws IOException {
         List<Dns.Target> targets = List.of(new Dns.Target("a.example.org", 8_761), new Dns.Target("b", 65_535));
         try (NameServer server = new NameServer(targets)) {
-            assertThat(server.ask())
-                    .containsExactlyInAnyOrderElementsOf(targets);
+            assertThat(server.ask()).containsExactlyInAnyOrderElementsOf(targets);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http;
 
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.access.Identity;
@@ -38,6 +39,13 @@ public final class AccessList {
         return Map.of("access.file", path.toString());
     }
 
+    /** Starts a node with this file, and further settings of the form {@code key=value}. */
+    public LocalNode node(String... more) {
+        Map<String, String> all = LocalNode.settings(more);
+        all.putAll(settings());
+        return LocalNode.with(all).start();
+    }
+
     public AccessList add(String name, String role) {
         return add(name, role, GeneratedSecret.of(secret(name)));
     }
@@ -49,7 +57,7 @@ public final class AccessList {
 
     /** Adds the same password, whose check takes so long that more requests arrive meanwhile. */
     public AccessList addSlowShop(String role) {
-        return add("shop", role, password(30_000, "0ef2346deae63e654f6ff5a8aaf3af88d30f10e3de03070c663fdf8d106bf313"));
+        return add("shop", role, password(5_000, "706ed03d02f3e3bd32f176313318ca84432505662f13c4f9419e0ee0c6a9e792"));
     }
 
     private static Secret password(int rounds, String hash) {

@@ -6,10 +6,12 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each answer has a {@code Date} header, whichever class writes it. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AnswerDateTest {
     @AutoClose
     private final LocalNode node = new LocalNode();

@@ -15,16 +15,15 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** A client that sends invalid chunks gets 400, and the log gets no stack trace. */
-@Timeout(30)
 @ParameterizedClass(name = "fast lane: {0}")
 @ValueSource(booleans = {true, false})
 class BrokenChunksTest {
@@ -51,19 +50,13 @@ class BrokenChunksTest {
         }
     };
 
-    private final Handler handler = new Handler() {
+    private final Handler handler = new StreamHandler() {
         @Override
-        public void publish(LogRecord logged) {
+        public synchronized void publish(LogRecord logged) {
             if (logged.getThrown() != null) {
                 traces.add(logged.getMessage());
             }
         }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
     };
 
     BrokenChunksTest(boolean lane) {

@@ -2,22 +2,16 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.HttpAnswer;
-import java.nio.charset.StandardCharsets;
+import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** A caller with {@code register=ORDERS*} registers the virtual addresses of others, on every route. */
 class ForeignVipTest {
@@ -28,16 +22,12 @@ class ForeignVipTest {
     Path folder = Path.of(".");
 
     private LocalNode node(boolean isStrict) {
-        Map<String, String> settings = new TreeMap<>(
-                new AccessList(folder).add("orders", "register=ORDERS*").settings());
-        settings.put("access.strict-vips", Boolean.toString(isStrict));
-        return LocalNode.of(settings, true);
+        return new AccessList(folder).add("orders", "register=ORDERS*").node("access.strict-vips=" + isStrict);
     }
 
     private static String json(String plain, String secure) {
-        return new String(
-                EurekaJson.registration(LocalNode.instance("ORDERS", "o-1").withVips(new Vips(plain, secure))),
-                StandardCharsets.UTF_8);
+        return InstanceBody.of(LocalNode.instance("ORDERS", "o-1").withVips(new Vips(plain, secure)))
+                .json();
     }
 
     private static HttpAnswer send(LocalNode node, String method, String path, String body) {
@@ -86,20 +76,15 @@ class ForeignVipTest {
 
     @Test
     void without_the_setting_a_free_address_gets_one_warning_and_that_of_an_application_is_refused() {
-        Logger audit = (Logger) LoggerFactory.getLogger("rollcall.audit");
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
-        audit.addAppender(logged);
-        try (LocalNode node = node(false)) {
+        CapturedLog audit = new CapturedLog("rollcall.audit");
+        try (audit;
+                LocalNode node = node(false)) {
             send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
             send(node, "POST", EUREKA, json("payment", "payment")).expect(204);
             node.register("PAYMENT", "p-1");
             send(node, "POST", EUREKA, json("payment", "payment")).expect(403);
-        } finally {
-            audit.detachAppender(logged);
         }
-        assertThat(logged.list)
-                .extracting(event -> event.getLevel() + " " + event.getFormattedMessage())
+        assertThat(audit.lines())
                 .satisfiesExactly(
                         warning -> assertThat(warning)
                                 .startsWith("WARN admitted POST /eureka/apps/ORDERS (ORDERS/o-1) from 'orders' at"

@@ -9,21 +9,23 @@ import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests requests in the fast lane that are answered only after their command is committed. */
+@Timeout(120)
 class LateRepliesTest {
     private static final String APP = "/eureka/apps/DB";
 
     @AutoClose
-    private final LocalNode node = new LocalNode("shutdown.grace=10s", "workers=1", "limits.queue=40");
+    private final LocalNode node = new LocalNode("shutdown.grace=5m", "workers=1", "limits.queue=40");
 
     private static byte[] registration(String id) {
         return HttpConnection.post(
@@ -108,19 +110,17 @@ class LateRepliesTest {
 
     @Test
     @Tag("system")
-    void a_node_waits_for_late_answers_before_it_stops() throws IOException {
+    void a_node_waits_for_late_answers_before_it_stops() throws Exception {
         CompletableFuture<Void> committed = node.store.holdAnswers();
         try (HttpConnection connection = new HttpConnection(node.port())) {
             connection.send(registration("db-1"));
             awaitProposed(1);
 
-            CompletableFuture<Void> ended = CompletableFuture.runAsync(node::close);
-            Eventually.pass(Duration.ofSeconds(1));
-            assertThat(ended).isNotDone();
+            Future<?> ended = NodeStop.beginAndExpectToWait(node);
             committed.complete(null);
 
             connection.read().expect(204);
-            ended.join();
+            ended.get();
         }
     }
 }

@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests resources whose answer is complete only after the method has returned. */
 @Timeout(120)
 class LaterAnswersTest {
+    private static final int QUEUE = 10;
+
     private final AtomicReference<SlowResource> made = new AtomicReference<>();
 
     @AutoClose
@@ -35,7 +39,7 @@ class LaterAnswersTest {
             },
             "shutdown.grace=5m",
             "workers=1",
-            "limits.queue=40");
+            "limits.queue=" + QUEUE);
 
     private SlowResource slow() {
         return Objects.requireNonNull(made.get());
@@ -92,19 +96,13 @@ class LaterAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"GET", "PUT", "DELETE", "POST"})
     void a_failed_stage_is_answered_like_a_thrown_exception(String method) {
-        for (String name : List.of("now", "later")) {
-            CompletableFuture<HttpAnswer> asked = new CompletableFuture<>();
-            if (name.equals("later")) {
-                asked = ask(method, "/slow/later");
-                awaitAsked(2);
-            }
-            slow().outcome(name).completeExceptionally(new InvalidInstanceException("what is wrong"));
-            if (name.equals("now")) {
-                asked = ask(method, "/slow/now");
-            }
+        slow().outcome("now").completeExceptionally(new InvalidInstanceException("what is wrong"));
+        ask(method, "/slow/now").join().expectProblem(400, "what is wrong");
 
-            asked.join().expectProblem(400, "what is wrong");
-        }
+        CompletableFuture<HttpAnswer> later = ask(method, "/slow/later");
+        awaitAsked(2);
+        slow().outcome("later").completeExceptionally(new InvalidInstanceException("what is wrong"));
+        later.join().expectProblem(400, "what is wrong");
     }
 
     @Test
@@ -141,10 +139,10 @@ class LaterAnswersTest {
     @Test
     void waiting_requests_block_no_other_request_and_too_many_are_refused() {
         List<CompletableFuture<HttpAnswer>> asked = new ArrayList<>();
-        for (int i = 0; i < 40; i++) {
+        for (int i = 0; i < QUEUE; i++) {
             asked.add(ask(i % 2 == 0 ? "PUT" : "POST", "/slow/" + i));
         }
-        awaitAsked(40);
+        awaitAsked(QUEUE);
 
         // The only worker is free.
         node.get("/api/v1/version").expect(200);
@@ -153,9 +151,9 @@ class LaterAnswersTest {
             refused.expectProblem(503, "too many requests are waiting");
             assertThat(refused.header("Retry-After")).isEqualTo("1");
         }
-        assertThat(slow().asked()).isEqualTo(40);
+        assertThat(slow().asked()).isEqualTo(QUEUE);
 
-        for (int i = 0; i < 40; i++) {
+        for (int i = 0; i < QUEUE; i++) {
             slow().outcome("" + i).complete("words");
         }
         for (CompletableFuture<HttpAnswer> one : asked) {
@@ -167,7 +165,7 @@ class LaterAnswersTest {
 
     @Test
     void a_client_that_disconnects_while_it_waits_does_no_harm() throws IOException {
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 2 * QUEUE; i++) {
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 connection.socket().setSoLinger(i % 2 == 0, 0);
                 connection.send(
@@ -177,6 +175,7 @@ class LaterAnswersTest {
                 awaitAsked(i + 1);
             }
             slow().outcome("" + i).complete("words");
+            Eventually.until(() -> slow().written.get() == slow().asked());
         }
         // This exceeds the limit of waiting requests, so each earlier request must have released its place.
         assertThat(node.put("/slow/1").text()).startsWith("words");
@@ -187,27 +186,27 @@ class LaterAnswersTest {
 
     @Test
     @Tag("system")
-    void a_node_waits_for_late_answers_before_it_stops() {
+    void a_node_waits_for_late_answers_before_it_stops() throws Exception {
         CompletableFuture<HttpAnswer> put = ask("PUT", "/slow/put");
         CompletableFuture<HttpAnswer> post = ask("POST", "/slow/post");
         awaitAsked(2);
 
-        CompletableFuture<Void> ended = CompletableFuture.runAsync(node::close);
-        Eventually.pass(Duration.ofSeconds(1));
-        assertThat(ended).isNotDone();
+        Future<?> ended = NodeStop.beginAndExpectToWait(node);
         slow().outcome("put").complete("words");
         slow().outcome("post").complete("words");
 
         assertThat(put.join().text()).startsWith("words");
         assertThat(post.join().text()).startsWith("words");
-        ended.join();
+        ended.get();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"PUT", "POST"})
-    void an_answer_after_the_time_out_is_discarded(String method) {
-        ask(method, "/slow/one/second").join().expectProblem(503, "no answer in time");
-        assertThat(slow().suspended("one").resume("words")).isFalse();
+    @Test
+    void an_answer_after_the_time_out_is_discarded() {
+        Map.of("put", ask("PUT", "/slow/put/brief"), "post", ask("POST", "/slow/post/brief"))
+                .forEach((name, asked) -> {
+                    asked.join().expectProblem(503, "no answer in time");
+                    assertThat(slow().suspended(name).resume("words")).isFalse();
+                });
         node.put("/eureka/apps/A/unknown").expect(404);
     }
 

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,23 +31,21 @@ class OverloadOrderTest {
     private static final String BATCH =
             "{\"replicationList\":[{\"appName\":\"ORDERS\",\"id\":\"o-1\",\"action\":\"Heartbeat\"}]}";
 
-    private final CountDownLatch done = new CountDownLatch(1);
-    private final LocalNode node =
-            new LocalNode(later -> List.of(new LongResource(done)), "workers=1", "limits.queue=2");
+    private final LongResource slow = new LongResource();
+    private final LocalNode node = new LocalNode(later -> List.of(slow), "workers=1", "limits.queue=2");
 
     /** Blocks until the test releases it. */
     @Path("long")
     public static final class LongResource {
-        private final CountDownLatch done;
-
-        LongResource(CountDownLatch done) {
-            this.done = done;
-        }
+        private final CountDownLatch begun = new CountDownLatch(1);
+        private final CountDownLatch done = new CountDownLatch(1);
 
         @GET
         @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.READS)
         public Response read() throws InterruptedException {
-            return Response.status(done.await(30, TimeUnit.SECONDS) ? 200 : 500).build();
+            begun.countDown();
+            done.await();
+            return Response.ok().build();
         }
 
         @POST
@@ -67,7 +64,7 @@ class OverloadOrderTest {
 
     @AfterEach
     void close() {
-        done.countDown();
+        slow.done.countDown();
         node.close();
     }
 
@@ -83,6 +80,8 @@ class OverloadOrderTest {
         List<CompletableFuture<HttpAnswer>> asked = new ArrayList<>();
         for (int i = 0; i < ASKED; i++) {
             asked.add(node.sendInBackground(method, "/long", method.equals("POST") ? "body" : ""));
+            // The first request must have left the queue, or the queue would refuse one more.
+            Eventually.until(() -> slow.begun.getCount() == 0);
         }
         Eventually.until(() -> asked.stream().filter(CompletableFuture::isDone).count() == REFUSED);
         return asked;
@@ -90,7 +89,7 @@ class OverloadOrderTest {
 
     private void assertDone(List<CompletableFuture<HttpAnswer>> asked) {
         assertThat(asked.stream().filter(CompletableFuture::isDone)).hasSize(REFUSED);
-        done.countDown();
+        slow.done.countDown();
         for (CompletableFuture<HttpAnswer> each : asked) {
             HttpAnswer answer = each.join();
             if (answer.status() != 200) {

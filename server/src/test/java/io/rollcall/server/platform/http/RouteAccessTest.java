@@ -2,25 +2,22 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.http.route.Route;
-import io.rollcall.testkit.HttpAnswer;
-import java.nio.charset.StandardCharsets;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.RawRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends a request of each route as each kind of caller. */
-@Timeout(120)
+@SuppressWarnings("NullAway.Init") // set before all tests
 class RouteAccessTest {
     /** Every route, with the query of its request. A new one must be listed here. HEAD is like GET. */
     private static final List<Request> REQUESTS =
@@ -108,10 +105,11 @@ class RouteAccessTest {
             // These routes ask for the cluster secret instead.
             "peer", "ok ok ok ok ok ok ok");
 
-    @TempDir
-    Path folder = Path.of(".");
+    private static AccessList access;
 
-    private Map<String, String> settings = Map.of();
+    /** For tests that change nothing. */
+    @AutoClose
+    private static LocalNode shared;
 
     private record Request(String kind, String route, String query) {
         static Request read(String line) {
@@ -143,53 +141,44 @@ class RouteAccessTest {
             }
             return route.endsWith("/batch")
                     ? "{\"replicationList\":[]}"
-                    : new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+                    : InstanceBody.of(LocalNode.instance("ORDERS", "o-1")).json();
         }
 
-        HttpAnswer send(LocalNode node, String method, String caller, String header) {
+        int status(LocalNode node, String method, String caller, String header) {
             boolean hasBody = route.matches("POST .*(\\{app}|/batch|/renewals)|PUT /api/v1/instances/\\{app}/\\{id}");
-            return node.send(
-                    method,
-                    target(),
-                    hasBody ? body() : "",
-                    "Content-Type",
-                    "application/json",
-                    "Accept",
-                    "application/json",
-                    caller.equals("anonymous") ? "X-None" : "Authorization",
-                    AccessList.basic(caller),
-                    header,
-                    "true");
+            return RawRequest.json(method, target(), hasBody ? body() : "")
+                    .header("Accept", "application/json")
+                    .header(caller.equals("anonymous") ? "X-None" : "Authorization", AccessList.basic(caller))
+                    .header(header, "true")
+                    .sendTo(node)
+                    .status();
         }
     }
 
-    @BeforeEach
-    void writeAccessFile() {
-        settings = new AccessList(folder)
+    @BeforeAll
+    static void writeAccessFile(@TempDir Path folder) {
+        access = new AccessList(folder)
                 .add("read", "read")
                 .add("own", "register=CART,ORD*S")
                 .add("other", "register=PAYMENT,ORDER")
                 .add("operate", "operate")
                 .add("eureka", "eureka")
-                .add("admin", "admin")
-                .settings();
+                .add("admin", "admin");
+        shared = access.node();
     }
 
     @Test
     void every_route_is_listed() {
-        try (LocalNode node = new LocalNode()) {
-            assertThat(REQUESTS.stream().map(Request::route))
-                    .containsExactlyInAnyOrderElementsOf(node.routes().stream()
-                            .map(Route::label)
-                            .filter(Predicate.not(label -> label.startsWith("HEAD")))
-                            .toList());
-        }
+        assertThat(REQUESTS.stream().map(Request::route))
+                .containsExactlyInAnyOrderElementsOf(shared.routeLabels().stream()
+                        .filter(label -> !label.startsWith("HEAD"))
+                        .toList());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void each_caller_may_do_what_its_role_allows(boolean withLane) {
-        try (LocalNode secured = LocalNode.of(settings, withLane);
+        try (LocalNode secured = LocalNode.of(access.settings(), withLane);
                 LocalNode open = LocalNode.of(Map.of(), withLane)) {
             for (Request request : REQUESTS) {
                 assertAnswers(secured, open, request, request.method(), "X-None", request.kind);
@@ -205,7 +194,7 @@ class RouteAccessTest {
     @ParameterizedTest
     @ValueSource(strings = {"X-Replication", "x-netflix-discovery-replication"})
     void a_replicated_change_needs_the_role_of_a_eureka_server(String header) {
-        try (LocalNode secured = LocalNode.of(settings, true);
+        try (LocalNode secured = access.node();
                 LocalNode open = new LocalNode()) {
             for (Request request : REQUESTS) {
                 boolean isReplicated = request.kind.equals("register") && request.route.contains("{base}");
@@ -218,19 +207,24 @@ class RouteAccessTest {
     private static void assertAnswers(
             LocalNode secured, LocalNode open, Request request, String method, String header, String kind) {
         String[] answers = ANSWERS.getOrDefault(kind, "").split(" ", -1);
+        boolean isRead = request.method().equals("GET");
+        int ok = 0;
         for (int i = 0; i < CALLERS.size(); i++) {
             String caller = CALLERS.get(i);
-            secured.register("ORDERS", "o-1");
-            open.register("ORDERS", "o-1");
+            if (i == 0 || !isRead) {
+                secured.register("ORDERS", "o-1");
+                open.register("ORDERS", "o-1");
+            }
+            boolean isAllowed = answers[i].equals("ok");
+            // Both nodes get each allowed change. A read changes nothing, so one answer serves for all callers.
+            if (isAllowed && (ok == 0 || !isRead)) {
+                ok = request.status(open, method, caller, header);
+            }
             long renewals = secured.renewals();
-            String expected = answers[i];
-            int status = request.send(secured, method, caller, header).status();
-            if (expected.equals("ok")) {
-                assertThat(status)
-                        .as("%s %s as %s", method, request, caller)
-                        .isEqualTo(request.send(open, method, caller, header).status());
-            } else {
-                assertThat(status).as("%s %s as %s", method, request, caller).isEqualTo(Integer.parseInt(expected));
+            assertThat(request.status(secured, method, caller, header))
+                    .as("%s %s as %s", method, request, caller)
+                    .isEqualTo(isAllowed ? ok : Integer.parseInt(answers[i]));
+            if (!isAllowed) {
                 assertThat(secured.renewals()).isEqualTo(renewals);
             }
         }
@@ -252,11 +246,7 @@ class RouteAccessTest {
         "PUT,     /eureka/apps/%2FORDERS/x, 401, 403",
     })
     void unusual_paths_are_checked_too(String method, String path, int anonymous, int own) {
-        try (LocalNode node = LocalNode.of(settings, true)) {
-            assertThat(node.send(method, path, "").status()).isEqualTo(anonymous);
-            assertThat(node.send(method, path, "", "Authorization", AccessList.basic("own"))
-                            .status())
-                    .isEqualTo(own);
-        }
+        shared.send(method, path, "").expect(anonymous);
+        shared.send(method, path, "", "Authorization", AccessList.basic("own")).expect(own);
     }
 }

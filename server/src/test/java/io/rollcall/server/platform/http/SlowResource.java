@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("slow/{name}")
 public final class SlowResource {
+    /** The number of answers whose writing has begun. */
+    final AtomicInteger written = new AtomicInteger();
+
     private final Executor later;
     private final Map<String, CompletableFuture<String>> outcomes = new ConcurrentHashMap<>();
     private final Map<String, AsyncResponse> suspended = new ConcurrentHashMap<>();
@@ -99,17 +103,17 @@ public final class SlowResource {
         return answer(name, new String(body, StandardCharsets.UTF_8));
     }
 
-    /** Has a time-out of one second. */
+    /** Has a time-out that passes at once. */
     @PUT
-    @Path("second")
+    @Path("brief")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.CHANGES, immediate = true)
     public void putWithin(@PathParam("name") String name, @Suspended AsyncResponse answer) {
-        answer.setTimeout(1, TimeUnit.SECONDS);
         suspended.put(name, answer);
+        answer.setTimeout(1, TimeUnit.MILLISECONDS);
     }
 
     @POST
-    @Path("second")
+    @Path("brief")
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.CHANGES)
     public void postWithin(@PathParam("name") String name, @Suspended AsyncResponse answer, byte[] body) {
         putWithin(name, answer);
@@ -127,7 +131,7 @@ public final class SlowResource {
                 : outcome.thenApplyAsync(words -> answerTo(words, body), later);
     }
 
-    private static Response answerTo(String words, String body) {
+    private Response answerTo(String words, String body) {
         String made = Thread.currentThread().getName();
         @SuppressWarnings("InputStreamSlowMultibyteRead")
         InputStream whenWritten = new InputStream() {
@@ -136,6 +140,7 @@ public final class SlowResource {
             @Override
             public int read() throws IOException {
                 if (text == null) {
+                    written.incrementAndGet();
                     String writer = Thread.currentThread().getName();
                     text = new ByteArrayInputStream(
                             String.join(" ", words, made, writer, body).getBytes(StandardCharsets.UTF_8));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.glassfish.jersey.server.spi.AbstractContainerLifecycleListener;
 import org.glassfish.jersey.server.spi.Container;
 import org.glassfish.jersey.server.spi.ContainerLifecycleListener;
 import org.junit.jupiter.api.Test;
@@ -21,13 +22,7 @@ class StoppingServerTest {
     private final List<String> late = new ArrayList<>();
 
     /** Sends one more request when Jersey ends, which can answer none from then on. */
-    private final ContainerLifecycleListener end = new ContainerLifecycleListener() {
-        @Override
-        public void onStartup(Container container) {}
-
-        @Override
-        public void onReload(Container container) {}
-
+    private final ContainerLifecycleListener end = new AbstractContainerLifecycleListener() {
         @Override
         public void onShutdown(Container container) {
             try {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -36,8 +35,7 @@ class CertificateWarningsTest {
                 "tls.key-file", identity.key().toString(),
                 "tls.certificates-file", identity.certificate().toString(),
                 "tls.trusted-file", authority.certificate().toString()));
-        InstantSource clock = () -> now;
-        return new CertificateWarnings(config, clock, () -> List.of(ownHosts));
+        return new CertificateWarnings(config, () -> now, () -> List.of(ownHosts));
     }
 
     private static Instant endOf(TestIdentity identity) throws IOException {

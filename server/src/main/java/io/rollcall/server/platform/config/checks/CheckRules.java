@@ -26,7 +26,6 @@ public record CheckRules(List<Rule> rules) {
 
     record Rule(String pattern, Optional<CheckSpec> check) {}
 
-
     /**
      * Parses the value of {@code health.checks}, such as {@code ORDERS-DB: tcp port=5432; WEB-*: http path=/health}.
      */

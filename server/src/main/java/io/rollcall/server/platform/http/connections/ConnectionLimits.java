@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.http.connections;
 
-import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import java.io.IOException;
@@ -66,6 +65,4 @@ final class ConnectionLimits extends BaseFilter {
         open.decrementAndGet();
         byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
     }
-
-
 }

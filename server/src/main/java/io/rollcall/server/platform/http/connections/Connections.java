@@ -74,8 +74,9 @@ public final class Connections {
     /** What happened since the start, by name. */
     public Map<String, Long> counters() {
         return Map.of(
-                "connectionsRefused", limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS),
+                "connectionsRefused",
+                limitHits(Keys.LIMIT_CONNECTIONS) + limitHits(Keys.LIMIT_CONNECTIONS_PER_ADDRESS),
                 "tlsHandshakesFailed",
-                        tls.map(filter -> filter.failures.count()).orElse(0L));
+                tls.map(filter -> filter.failures.count()).orElse(0L));
     }
 }

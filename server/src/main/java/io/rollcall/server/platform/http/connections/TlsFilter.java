@@ -89,7 +89,6 @@ final class TlsFilter extends SSLBaseFilter {
         }
     }
 
-
     /** Whether received bytes belong to a handshake, which takes long, and not to a request. */
     static boolean isHandshake(Connection<?> connection, Buffer received) {
         SSLEngine engine = SSLUtils.getSSLEngine(connection);

@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.http.guard;
 
-import org.glassfish.grizzly.http.util.Header;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
@@ -24,8 +23,7 @@ import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
 import org.glassfish.grizzly.http.util.ByteChunk;
 import org.glassfish.grizzly.http.util.DataChunk;
-import org.glassfish.grizzly.http.util.MimeHeaders;
-import org.jspecify.annotations.Nullable;
+import org.glassfish.grizzly.http.util.Header;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -98,7 +96,6 @@ public final class AccessFilter extends BaseFilter {
         CompletableFuture<Void> unused = check.thenAccept(verdict -> resume(context, request, verdict, began));
         return suspended;
     }
-
 
     private void resume(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
         try {

@@ -1,15 +1,15 @@
 package io.rollcall.server.platform.http.guard;
 
-import io.rollcall.server.platform.http.wire.RequestDeadline;
-import org.glassfish.grizzly.http.util.Header;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.route.RouteTable;
+import io.rollcall.server.platform.http.wire.RequestDeadline;
 import java.util.function.LongSupplier;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.util.Header;
 
 /**
  * Answers the requests that a filter refuses before the {@code FastLane}, measures them, and ends their connections.

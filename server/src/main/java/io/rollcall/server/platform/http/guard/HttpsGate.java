@@ -3,7 +3,6 @@ package io.rollcall.server.platform.http.guard;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.http.reply.Problem;
-import io.rollcall.server.platform.http.route.RouteTable;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;

@@ -2,7 +2,6 @@ package io.rollcall.server.platform.http.reply;
 
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
-import io.rollcall.server.platform.http.wire.RequestDeadline;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
@@ -136,7 +135,6 @@ public record ReplySender(Workers workers, InFlight inFlight, Duration stalledCl
         context.write(HttpContent.builder(response).content(body).last(true).build());
         context.notifyDownstream(HttpServerFilter.RESPONSE_COMPLETE_EVENT);
     }
-
 
     /** Ends a request whose answer is written, once the client has read enough of it. */
     void endOnceRead(NIOConnection connection, Response response) {

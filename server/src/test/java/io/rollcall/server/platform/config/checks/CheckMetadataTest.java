@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.registry.health.CheckPlan;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,18 +38,14 @@ class CheckMetadataTest {
         return ((CheckPlan.Unchecked) plan).why();
     }
 
-    private static Instance shop(String... pairs) {
-        Map<String, String> metadata = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            metadata.put(pairs[i], pairs[i + 1]);
-        }
-        return SHOP.withMetadata(metadata);
+    private static Instance shop(String... metadata) {
+        return SHOP.withMetadata(LocalNode.settings(metadata));
     }
 
     @Test
     void a_kind_in_the_metadata_replaces_the_rule() {
         CheckPlan.Checked checked = checked(
-                shop("rollcall.check", "http", "rollcall.check.path", "/up", "rollcall.check.interval", "30s"),
+                shop("rollcall.check=http", "rollcall.check.path=/up", "rollcall.check.interval=30s"),
                 "SHOP: tcp port=1 interval=5s");
 
         assertThat(checked.spec().kind()).isEqualTo(CheckSpec.Kind.HTTP);
@@ -61,7 +57,7 @@ class CheckMetadataTest {
     @Test
     void settings_alone_refine_the_rule() {
         CheckPlan.Checked checked = checked(
-                shop("rollcall.check.port", "9000", "rollcall.check.header.x-probe", "shop"),
+                shop("rollcall.check.port=9000", "rollcall.check.header.x-probe=shop"),
                 "SHOP: http path=/up header=X-Probe:rule header=X-Other:rule");
 
         assertThat(checked.target().port()).isEqualTo(9_000);
@@ -71,22 +67,22 @@ class CheckMetadataTest {
 
     @Test
     void none_disables_the_rule_and_missing_settings_request_no_check() {
-        assertThat(why(shop("rollcall.check", "none"), "*: tcp")).isEqualTo(CheckPlan.NOT_ASKED.why());
+        assertThat(why(shop("rollcall.check=none"), "*: tcp")).isEqualTo(CheckPlan.NOT_ASKED.why());
         assertThat(why(shop(), "")).isEqualTo(CheckPlan.NOT_ASKED.why());
-        assertThat(why(shop("rollcall.checks", "x", "rollcall", "y"), "")).isEqualTo(CheckPlan.NOT_ASKED.why());
+        assertThat(why(shop("rollcall.checks=x", "rollcall=y"), "")).isEqualTo(CheckPlan.NOT_ASKED.why());
     }
 
     @Test
     void settings_without_a_check_are_reported() {
-        assertThat(why(shop("rollcall.check.port", "9000"), "OTHER: tcp"))
+        assertThat(why(shop("rollcall.check.port=9000"), "OTHER: tcp"))
                 .contains("neither rollcall.check nor a rule asks for one");
     }
 
     @Test
     void settings_that_do_not_fit_the_rule_are_reported() {
-        assertThat(why(shop("rollcall.check.path", "/up"), "SHOP: tcp"))
+        assertThat(why(shop("rollcall.check.path=/up"), "SHOP: tcp"))
                 .isEqualTo("rollcall.check.path is for http and https, and the check is tcp");
-        assertThat(why(shop("rollcall.check.timeout", "9s"), "SHOP: tcp interval=5s"))
+        assertThat(why(shop("rollcall.check.timeout=9s"), "SHOP: tcp interval=5s"))
                 .isEqualTo("the timeout of 9s is above the interval of 5s");
     }
 
@@ -126,11 +122,11 @@ class CheckMetadataTest {
 
     @Test
     void the_target_is_the_ip_address_of_the_entry() {
-        CheckPlan.Checked checked = checked(shop("rollcall.registered-from", "10.0.0.9"), "*: http");
+        CheckPlan.Checked checked = checked(shop("rollcall.registered-from=10.0.0.9"), "*: http");
 
         assertThat(checked.target().where()).isEqualTo("10.0.0.7:8080");
         assertThat(checked.registrar()).isEqualTo(IpLiteral.read("10.0.0.9").orElseThrow());
-        assertThat(checked(shop("rollcall.registered-from", "somewhere"), "*: http")
+        assertThat(checked(shop("rollcall.registered-from=somewhere"), "*: http")
                         .registrar())
                 .isNull();
     }
@@ -172,7 +168,7 @@ class CheckMetadataTest {
         assertThatThrownBy(() -> CheckSpec.requireSound(Map.of(key, value)))
                 .isInstanceOf(InvalidInstanceException.class)
                 .hasMessageContaining(words);
-        assertThat(why(shop(key, value), "*: http")).contains(words);
+        assertThat(why(shop(key + "=" + value), "*: http")).contains(words);
     }
 
     @ParameterizedTest

@@ -3,19 +3,16 @@ package io.rollcall.server.platform.http.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
-import io.rollcall.testkit.TestAuthority;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,47 +21,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** A node with an access file, and callers with right, wrong and removed credentials. */
 @Timeout(60)
 class AccessFilterTest {
-    private static final Logger AUDIT = (Logger) LoggerFactory.getLogger("rollcall.audit");
     private static final String RENEWAL = "/eureka/apps/ORDERS/o-1";
 
     @TempDir
     Path folder = Path.of(".");
 
-    private final Queue<String> audit = new ConcurrentLinkedQueue<>();
-    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-            audit.add(event.getLevel() + " " + event.getFormattedMessage().replaceAll(":\\d+/", ":PORT/"));
-        }
-    };
-
-    @BeforeEach
-    void listen() {
-        appender.start();
-        AUDIT.addAppender(appender);
-        AUDIT.setLevel(Level.DEBUG);
-    }
-
-    @AfterEach
-    void stopListening() {
-        AUDIT.detachAppender(appender);
-        AUDIT.setLevel(null);
-    }
+    @AutoClose
+    private final CapturedLog audit = new CapturedLog("rollcall.audit");
 
     private static HttpAnswer send(LocalNode node, String method, String path, String caller) {
         return node.send(method, path, "", "Authorization", AccessList.basic(caller));
@@ -73,7 +46,7 @@ class AccessFilterTest {
     @Test
     void a_refusal_names_its_cause_and_asks_browsers_for_a_password() throws IOException {
         AccessList list = new AccessList(folder).add("orders", "register=ORDERS*,CART");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 HttpAnswer answer = connection.ask("GET /eureka/apps HTTP/1.1\r\nHost: registry:8761\r\n\r\n");
                 assertThat(answer.status()).isEqualTo(401);
@@ -100,12 +73,9 @@ class AccessFilterTest {
 
     @Test
     void the_refusal_of_a_head_request_has_no_body_and_that_of_a_large_body_can_be_read() throws IOException {
-        try (LocalNode node = LocalNode.of(new AccessList(folder).settings(), true)) {
+        try (LocalNode node = new AccessList(folder).node()) {
             try (HttpConnection connection = new HttpConnection(node.port())) {
-                assertThat(connection
-                                .ask("HEAD /eureka/apps HTTP/1.1\r\nHost: h\r\n\r\n")
-                                .status())
-                        .isEqualTo(401);
+                connection.ask("HEAD /eureka/apps HTTP/1.1\r\nHost: h\r\n\r\n").expect(401);
                 assertThat(connection.rest()).isEmpty();
             }
             try (HttpConnection connection = new HttpConnection(node.port())) {
@@ -123,7 +93,7 @@ class AccessFilterTest {
                 .add("orders", "register=*")
                 .add("page", "read")
                 .add("ops", "read");
-        try (LocalNode node = LocalNode.of(list.settings(), true);
+        try (LocalNode node = list.node();
                 WatchReader kept = new WatchReader(node.port(), "", AccessList.basic("ops"));
                 WatchReader removed = new WatchReader(node.port(), "", AccessList.basic("page"))) {
             node.register("ORDERS", "o-1");
@@ -142,7 +112,7 @@ class AccessFilterTest {
     @Test
     void requests_continue_after_the_check_of_a_chosen_password() throws IOException {
         AccessList list = new AccessList(folder).addSlowShop("register=ORDERS");
-        String body = new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        String body = InstanceBody.of(LocalNode.instance("ORDERS", "o-1")).json();
         String login = "Authorization: " + AccessList.basic("shop") + "\r\n";
         String register = new String(HttpConnection.post("/eureka/apps/ORDERS", login, body), StandardCharsets.UTF_8);
         String renew = "PUT " + RENEWAL + " HTTP/1.1\r\nHost: h\r\n" + login + "\r\n";
@@ -155,8 +125,7 @@ class AccessFilterTest {
                     assertThat(connection.read().status()).isEqualTo(204);
                     assertThat(connection.read().status()).isEqualTo(200);
                     assertThat(connection.read().status()).isEqualTo(200);
-                    assertThat(connection.ask(renew.replace("o-1", "o-2")).status())
-                            .isEqualTo(404);
+                    connection.ask(renew.replace("o-1", "o-2")).expect(404);
                 }
             }
         }
@@ -165,7 +134,7 @@ class AccessFilterTest {
     @Test
     void a_disconnect_during_a_password_check_does_not_affect_other_clients() throws IOException {
         AccessList list = new AccessList(folder).addSlowShop("read");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             for (int i = 0; i < 3; i++) {
                 try (HttpConnection leaving = new HttpConnection(node.port())) {
                     leaving.send("GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAuthorization: "
@@ -179,7 +148,7 @@ class AccessFilterTest {
     @Test
     void too_many_wrong_passwords_are_answered_429() {
         AccessList list = new AccessList(folder).addShop("read").add("shop", "read");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             // The generated secret has the same text as the password, and is checked first.
             assertThat(send(node, "GET", "/eureka/apps", "shop").status()).isEqualTo(200);
             for (int i = 0; i < 10; i++) {
@@ -195,10 +164,7 @@ class AccessFilterTest {
 
     @Test
     void with_access_anonymous_all_only_known_callers_have_limits_and_the_others_are_listed() {
-        Map<String, String> settings =
-                new TreeMap<>(new AccessList(folder).add("page", "read").settings());
-        settings.put("access.anonymous", "all");
-        try (LocalNode node = LocalNode.of(settings, true)) {
+        try (LocalNode node = new AccessList(folder).add("page", "read").node("access.anonymous=all")) {
             node.register("ORDERS", "o-1");
             node.put(RENEWAL, "User-Agent", "Java/17").expect(200);
             node.pass(Duration.ofSeconds(1));
@@ -229,13 +195,12 @@ class AccessFilterTest {
 
     @Test
     void known_callers_with_plain_http_are_listed_while_the_port_speaks_both() {
-        Map<String, String> settings =
-                new TreeMap<>(new AccessList(folder).add("page", "read").settings());
-        TestIdentity identity = TestAuthority.create(folder, "authority").issue("node");
-        settings.put("tls.key-file", identity.key().toString());
-        settings.put("tls.certificates-file", identity.certificate().toString());
-        settings.put("tls.required", "false");
-        try (LocalNode node = LocalNode.of(settings, true)) {
+        AccessList list = new AccessList(folder).add("page", "read");
+        TestIdentity identity = TestIdentity.create(folder, "node");
+        try (LocalNode node = list.node(
+                "tls.key-file=" + identity.key(),
+                "tls.certificates-file=" + identity.certificate(),
+                "tls.required=false")) {
             var access = send(node, "GET", "/api/v1/cluster", "page").json().path("access");
             assertThat(access.path("admitsAnonymous").asBoolean()).isFalse();
             assertThat(access.path("unsecured"))
@@ -255,7 +220,7 @@ class AccessFilterTest {
     void callers_learn_their_identity() {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS*,CART").add("ops", "admin");
-        try (LocalNode node = LocalNode.of(list.settings(), true);
+        try (LocalNode node = list.node();
                 LocalNode open = new LocalNode()) {
             assertThat(send(node, "GET", "/api/v1/identity", "orders").text())
                     .isEqualTo(
@@ -270,19 +235,12 @@ class AccessFilterTest {
     @Test
     void each_renewal_of_a_batch_is_checked() {
         AccessList list = new AccessList(folder).add("orders", "register=ORDERS");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             node.register("ORDERS", "o-1");
             node.register("CART", "c-1");
             String batch = "{\"renewals\":[{\"app\":\"CART\",\"id\":\"c-1\"},{\"app\":\"orders\",\"id\":\"o-1\"},"
                     + "{\"app\":\"CART\",\"id\":\"none\"}]}";
-            HttpAnswer answer = node.send(
-                    "POST",
-                    "/api/v1/renewals",
-                    batch,
-                    "Content-Type",
-                    "application/json",
-                    "Authorization",
-                    AccessList.basic("orders"));
+            HttpAnswer answer = post(node, "/api/v1/renewals", batch, "orders");
             assertThat(answer.text()).isEqualTo("{\"results\":[{\"status\":403},{\"status\":200},{\"status\":403}]}");
         }
     }
@@ -291,7 +249,7 @@ class AccessFilterTest {
     void refusals_and_changes_by_operators_are_audited() {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS").add("ops", "operate");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             node.register("ORDERS", "o-1");
             send(node, "PUT", RENEWAL, "orders").expect(200);
             send(node, "GET", "/eureka/apps", "ops").expect(200);
@@ -304,7 +262,7 @@ class AccessFilterTest {
             node.get("/eureka/apps", "Authorization", AccessList.basic("orders", "wrong"))
                     .expect(401);
         }
-        assertThat(audit)
+        assertThat(audit.lines())
                 .containsExactly(
                         "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1: answered 200",
                         "WARN refused GET /eureka/apps from an anonymous caller at 127.0.0.1 with 401: this registry asks who calls: put"
@@ -329,7 +287,7 @@ class AccessFilterTest {
     void audit_lines_have_the_instance_and_the_outcome(boolean withLane) {
         AccessList list =
                 new AccessList(folder).add("orders", "register=ORDERS").add("ops", "admin");
-        String body = new String(EurekaJson.registration(LocalNode.instance("ORDERS", "o-1")), StandardCharsets.UTF_8);
+        String body = InstanceBody.of(LocalNode.instance("ORDERS", "o-1")).json();
         String batch = "{\"renewals\":[{\"app\":\"ORDERS\",\"id\":\"o-1\"},{\"app\":\"CART\",\"id\":\"c-1\"}]}";
         try (LocalNode node = LocalNode.of(list.settings(), withLane)) {
             post(node, "/eureka/apps/ORDERS", body, "ops").expect(204);
@@ -342,7 +300,7 @@ class AccessFilterTest {
             post(node, "/api/v1/raft/entries", backup, "ops").expect(200);
             send(node, "DELETE", "/eureka/apps/NONE/none", "ops").expect(404);
         }
-        assertThat(audit)
+        assertThat(audit.lines())
                 .containsExactly(
                         "INFO POST /eureka/apps/ORDERS (ORDERS/o-1) by 'ops' at 127.0.0.1: answered 204",
                         "INFO POST /api/v1/renewals (ORDERS/o-1 200, CART/c-1 404) by 'ops' at 127.0.0.1: answered 200",
@@ -355,15 +313,14 @@ class AccessFilterTest {
 
     @Test
     void an_operator_who_leaves_before_the_answer_is_audited() throws IOException {
-        try (LocalNode node =
-                LocalNode.of(new AccessList(folder).add("ops", "admin").settings(), true)) {
+        try (LocalNode node = new AccessList(folder).add("ops", "admin").node()) {
             try (HttpConnection leaving = new HttpConnection(node.port())) {
                 leaving.send("POST /eureka/apps/ORDERS HTTP/1.1\r\nHost: h\r\nContent-Length: 9\r\n"
                         + "Expect: 100-continue\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n");
                 assertThat(leaving.read().status()).isEqualTo(100);
-                assertThat(audit).isEmpty();
+                assertThat(audit.lines()).isEmpty();
             }
-            Eventually.asserted(() -> assertThat(audit)
+            Eventually.asserted(() -> assertThat(audit.lines())
                     .anyMatch(line -> line.startsWith("INFO POST /eureka/apps/ORDERS by 'ops' at 127.0.0.1: ")));
         }
     }
@@ -371,7 +328,7 @@ class AccessFilterTest {
     @Test
     void an_error_in_the_access_file_shows_in_warnings_and_metrics_until_it_is_corrected() throws IOException {
         AccessList list = new AccessList(folder).add("page", "read");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 0");
 
             Files.writeString(list.path(), "\nops my-password sha256:" + "a".repeat(64));
@@ -401,18 +358,15 @@ class AccessFilterTest {
     }
 
     @Test
-    void a_page_under_a_host_name_may_change_a_node_that_asks_for_credentials() {
+    void a_page_under_a_host_name_may_change_a_node_that_asks_for_credentials() throws IOException {
         AccessList list = new AccessList(folder).add("ops", "admin");
         List<String> hosts = List.of("registry.example.org", "evil.test");
-        try (LocalNode node = LocalNode.of(list.settings(), true)) {
+        try (LocalNode node = list.node()) {
             for (String host : hosts) {
                 String request = "DELETE /api/v1/protection HTTP/1.1\r\nHost: registry.example.org\r\nOrigin: http://"
                         + host + "\r\nAuthorization: " + AccessList.basic("ops") + "\r\n\r\n";
-                try (HttpConnection connection = new HttpConnection(node.port())) {
-                    assertThat(connection.ask(request).status()).isEqualTo(host.startsWith("evil") ? 403 : 204);
-                } catch (IOException lost) {
-                    throw new AssertionError(request, lost);
-                }
+                HttpConnection.exchange(node.port(), RawRequest.utf8(request))
+                        .expect(host.startsWith("evil") ? 403 : 204);
             }
         }
     }

@@ -11,11 +11,14 @@ import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends requests with foreign {@code Origin} headers to every route that can change something. */
 @Timeout(60)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrowserGateTest {
     private static final String FOREIGN = "Origin: http://evil.test\r\n";
     private static final String DRAIN = "POST /api/v1/instances/ORDERS/o-1/drain?wait=1s";
@@ -31,14 +35,17 @@ class BrowserGateTest {
     @AutoClose
     private final LocalNode node = new LocalNode("browser.origins=https://registry.example.org");
 
+    @BeforeEach
+    void register() {
+        node.register("ORDERS", "o-1");
+    }
+
     /** All routes of the table that may change something, so also each new one. */
-    static Set<String> changes() {
+    Set<String> changes() {
         Set<String> changes = new TreeSet<>(Set.of("POST " + PeerHeaders.HELLO, "OPTIONS /eureka/apps/ORDERS/o-1"));
-        try (LocalNode any = new LocalNode()) {
-            any.routeLabels().stream()
-                    .filter(label -> label.matches("(POST|PUT|DELETE|PATCH) .*"))
-                    .forEach(label -> changes.add(withNames(label)));
-        }
+        node.routeLabels().stream()
+                .filter(label -> label.matches("(POST|PUT|DELETE|PATCH) .*"))
+                .forEach(label -> changes.add(withNames(label)));
         return changes;
     }
 
@@ -81,7 +88,6 @@ class BrowserGateTest {
     @ParameterizedTest
     @MethodSource("changes")
     void a_page_of_another_site_cannot_change_anything(String change) throws IOException {
-        node.register("ORDERS", "o-1");
         String before = node.get("/api/v1/instances/ORDERS/o-1").text();
         long renewals = node.renewals();
 
@@ -95,10 +101,10 @@ class BrowserGateTest {
 
     @Test
     void a_registration_for_the_fast_lane_is_refused_too() throws IOException {
-        RawRequest register = RawRequest.json("POST", "/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "o-1"));
+        RawRequest register = RawRequest.json("POST", "/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "new"));
 
         answer(register.raw(FOREIGN)).expect(403);
-        assertThat(node.registry.get(ONE)).isNull();
+        assertThat(node.find("ORDERS", "new")).isNull();
         answer(register.header("Connection", "close")).expect(204);
         assertThat(node.plainRegistrations()).isEqualTo(1);
     }
@@ -113,10 +119,8 @@ class BrowserGateTest {
     @ParameterizedTest
     @ValueSource(strings = {"null", "", "http://localhost", "http://localhost:1"})
     void an_origin_that_is_not_the_address_of_the_request_is_foreign(String origin) throws IOException {
-        node.register("ORDERS", "o-1");
-
         ask(DRAIN, "Origin: " + origin + "\r\n").expect(403);
-        assertThat(status()).isEqualTo(InstanceStatus.UP);
+        assertThat(node.held(ONE).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -127,17 +131,16 @@ class BrowserGateTest {
     @Test
     void pages_of_the_node_and_of_a_listed_origin_can_drain_an_instance() throws IOException {
         for (String origin : List.of("http://localhost:" + node.port(), "https://registry.example.org")) {
-            node.register("ORDERS", "o-1");
-            ask(DRAIN, "Connection: close\r\nOrigin: " + origin + "\r\n").expect(200);
-            assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            node.delete("/api/v1/instances/ORDERS/o-1/override");
+            InstanceKey key =
+                    node.register("ORDERS", "drained-" + URI.create(origin).getHost());
+            ask(DRAIN.replace("o-1", key.id()), "Connection: close\r\nOrigin: " + origin + "\r\n")
+                    .expect(200);
+            assertThat(node.held(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         }
     }
 
     @Test
     void requests_without_an_origin_and_reads_are_not_affected() throws IOException {
-        node.register("ORDERS", "o-1");
-
         ask("PUT /eureka/apps/ORDERS/o-1", "Connection: close\r\n").expect(200);
         assertThat(node.plainRenewals()).isEqualTo(1);
         HttpAnswer read =
@@ -146,10 +149,5 @@ class BrowserGateTest {
         HttpAnswer head =
                 RawRequest.of("HEAD", "/eureka/apps").raw(FOREIGN).sendTo(node).expect(200);
         assertThat(head.head()).doesNotContain("Access-Control");
-    }
-
-    private InstanceStatus status() {
-        var held = node.registry.get(ONE);
-        return held == null ? InstanceStatus.UNKNOWN : held.status();
     }
 }

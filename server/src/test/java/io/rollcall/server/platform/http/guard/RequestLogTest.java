@@ -2,62 +2,31 @@ package io.rollcall.server.platform.http.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.GeneratedSecret;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** The lines of {@code log.requests}, with {@code MS} in place of the duration. */
 class RequestLogTest {
-    private static final Logger REQUESTS = (Logger) LoggerFactory.getLogger(RequestLog.NAME);
-
     @TempDir
     Path folder = Path.of(".");
 
-    private final Queue<String> lines = new ConcurrentLinkedQueue<>();
-    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
-        @Override
-        protected void append(ILoggingEvent event) {
-            lines.add(event.getFormattedMessage().replaceAll(" [0-9.]+ms ", " MS "));
-        }
-    };
-
-    @BeforeEach
-    void listen() {
-        appender.start();
-        REQUESTS.addAppender(appender);
-    }
-
-    @AfterEach
-    void stopListening() {
-        REQUESTS.detachAppender(appender);
-    }
-
-    private void awaitLines(String... expected) {
-        Eventually.asserted(() -> assertThat(lines).containsExactly(expected));
-        lines.clear();
-    }
+    @AutoClose
+    private final CapturedLog log = new CapturedLog(RequestLog.NAME);
 
     /** The line of the last answer. A node logs it after the answer is sent, so two answers may log in either order. */
     private String nextLine() {
-        Eventually.until(() -> !lines.isEmpty());
-        return lines.remove();
+        Eventually.until(() -> !log.lines().isEmpty());
+        return log.lines().remove().replaceFirst("^INFO ", "").replaceAll(" [0-9.]+ms ", " MS ");
     }
 
     @Test
@@ -66,13 +35,13 @@ class RequestLogTest {
             node.register("ORDERS", "o-1");
             node.put("/eureka/apps/ORDERS/o-1").expect(200);
             assertThat(node.plainRenewals()).isOne();
-            awaitLines("PUT /eureka/apps/ORDERS/o-1 200 0B MS 127.0.0.1 -");
+            assertThat(nextLine()).isEqualTo("PUT /eureka/apps/ORDERS/o-1 200 0B MS 127.0.0.1 -");
 
             int length = node.get("/health/live").text().length();
-            awaitLines("GET /health/live 200 " + length + "B MS 127.0.0.1 -");
+            assertThat(nextLine()).isEqualTo("GET /health/live 200 " + length + "B MS 127.0.0.1 -");
 
             int page = node.get("/openapi.json").body().length;
-            awaitLines("GET /openapi.json 200 " + page + "B MS 127.0.0.1 -");
+            assertThat(nextLine()).isEqualTo("GET /openapi.json 200 " + page + "B MS 127.0.0.1 -");
 
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 connection.ask("GET //eureka/\u00fc?a=\"b HTTP/1.1\r\nHost: h\r\n\r\n");
@@ -83,7 +52,7 @@ class RequestLogTest {
                 assertThat(refused).isEqualTo(400);
                 assertThat(nextLine()).startsWith("GET /x 400 ");
             }
-            assertThat(lines).isEmpty();
+            assertThat(log.lines()).isEmpty();
         }
     }
 
@@ -99,10 +68,8 @@ class RequestLogTest {
 
     @Test
     void the_name_of_the_caller_is_logged_also_for_refusals() {
-        AccessList list = new AccessList(folder).add("orders", "register=ORDERS");
-        Map<String, String> settings = new TreeMap<>(list.settings());
-        settings.put("log.requests", "true");
-        try (LocalNode node = LocalNode.of(settings, true)) {
+        try (LocalNode node =
+                new AccessList(folder).add("orders", "register=ORDERS").node("log.requests=true")) {
             node.register("ORDERS", "o-1");
             node.put("/eureka/apps/ORDERS/o-1", "Authorization", AccessList.basic("orders"))
                     .expect(200);
@@ -117,10 +84,7 @@ class RequestLogTest {
 
     @Test
     void a_secret_in_place_of_a_name_is_not_logged() {
-        Map<String, String> settings =
-                new TreeMap<>(new AccessList(folder).add("orders", "read").settings());
-        settings.put("log.requests", "true");
-        try (LocalNode node = LocalNode.of(settings, true)) {
+        try (LocalNode node = new AccessList(folder).add("orders", "read").node("log.requests=true")) {
             assertThat(loggedName(node, "orders-secret", "orders")).isEqualTo("?");
             assertThat(loggedName(node, "orders", "wrong")).isEqualTo("orders");
             String generated = GeneratedSecret.generate(new Random(1));
@@ -146,6 +110,6 @@ class RequestLogTest {
         try (LocalNode node = new LocalNode()) {
             node.get("/health/live").expect(200);
         }
-        assertThat(lines).isEmpty();
+        assertThat(log.lines()).isEmpty();
     }
 }

@@ -7,6 +7,7 @@ import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -15,13 +16,16 @@ import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Requests to peers and Eureka servers, and what can be concluded from a missing answer. */
 class PeerHttpClientTest {
-    private static final Duration AMPLE = Duration.ofSeconds(30);
+    private static final Duration AMPLE = Eventually.PATIENCE;
 
     private final ThreadLoop loop = new ThreadLoop("http-client");
     private final ExecutorService executor = Executors.newCachedThreadPool();
@@ -45,7 +49,8 @@ class PeerHttpClientTest {
 
     private PeerHttpClient.Result post(int port, Duration within) {
         CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
-        new PeerHttpClient(PeerHttpClient.settings(executor).build(), executor, loop)
+        new PeerHttpClient(
+                        PeerHttpClient.settings(executor).connectTimeout(AMPLE).build(), executor, loop)
                 .send(
                         URI.create("http://127.0.0.1:" + port + "/"),
                         Map.of(),
@@ -71,44 +76,33 @@ class PeerHttpClientTest {
         return ((PeerHttpClient.Failure) post(port, within)).cause();
     }
 
-    /** A proxy selector that records whether it was asked. */
+    /** A proxy selector that records the ports that it is asked about. Other threads of this process may ask too. */
     private static final class Detour extends ProxySelector {
-        private final int port;
-        private volatile boolean asked;
-
-        Detour(int port) {
-            this.port = port;
-        }
+        private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
 
         @Override
         public List<Proxy> select(URI uri) {
-            asked = true;
-            return List.of(new Proxy(Proxy.Type.HTTP, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+            asked.add(uri.getPort());
+            return List.of(Proxy.NO_PROXY);
         }
 
         @Override
-        public void connectFailed(URI uri, SocketAddress address, IOException failure) {
-            asked = true;
-        }
+        public void connectFailed(URI uri, SocketAddress address, IOException failure) {}
     }
 
     @Test
     void the_proxy_of_the_jvm_is_not_used() {
         server.start();
         server.stubFor(WireMock.any(WireMock.anyUrl()).willReturn(WireMock.ok()));
-        WireMockServer proxy =
-                new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
-        proxy.start();
         ProxySelector before = ProxySelector.getDefault();
-        Detour detour = new Detour(proxy.port());
+        Detour detour = new Detour();
         ProxySelector.setDefault(detour);
         try {
             assertThat(post(server.port(), AMPLE)).isInstanceOf(PeerHttpClient.Answer.class);
         } finally {
             ProxySelector.setDefault(before);
-            proxy.stop();
         }
-        assertThat(detour.asked).isFalse();
+        assertThat(detour.asked).doesNotContain(server.port());
     }
 
     @Test
@@ -120,10 +114,11 @@ class PeerHttpClientTest {
 
     @Test
     void a_closed_port_cuts_the_request() throws IOException {
-        ServerSocket closed = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-        closed.close();
-
-        assertThat(causeAt(closed.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+        // The socket does not listen, and keeps other processes from taking its port.
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            assertThat(causeAt(closed.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
+        }
     }
 
     @Test

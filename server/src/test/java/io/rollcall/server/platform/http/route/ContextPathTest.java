@@ -79,14 +79,9 @@ class ContextPathTest {
     void access_rules_and_their_messages_apply_below_the_prefix(@TempDir Path folder) throws Exception {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         TestIdentity identity = authority.issue("node");
-        try (LocalNode node = new LocalNode(
-                BELOW_REGISTRY,
-                "access.file="
-                        + new AccessList(folder)
-                                .add("orders", "register=ORDERS")
-                                .path(),
-                "tls.key-file=" + identity.key(),
-                "tls.certificates-file=" + identity.certificate())) {
+        AccessList list = new AccessList(folder).add("orders", "register=ORDERS");
+        try (LocalNode node = list.node(
+                BELOW_REGISTRY, "tls.key-file=" + identity.key(), "tls.certificates-file=" + identity.certificate())) {
             HttpTarget secured = authority.at(node.port());
 
             node.get("/registry/health/live").expect(200);

@@ -109,8 +109,7 @@ class NginxTest {
 
     @Test
     void no_message_advises_to_send_a_secret_without_tls() throws Exception {
-        Path access = new AccessList(folder).add("ops", "admin").path();
-        try (LocalNode node = new LocalNode(BELOW_REGISTRY, "access.file=" + access);
+        try (LocalNode node = new AccessList(folder).add("ops", "admin").node(BELOW_REGISTRY);
                 Nginx nginx = new Nginx(folder, identity, port, node.port())) {
             String url = origin + "/registry";
             String trusted = authority.certificate().toString();
