@@ -50,7 +50,7 @@ class OverloadTest {
         return node.post(BadRequest.APP, InstanceBody.up("KEPT", id));
     }
 
-    /** Waits until so many connections have an answer, which must be a refusal, and returns them. */
+    /** Waits until {@code count} connections have an answer, which must be a refusal, and returns them. */
     private Set<HttpConnection> awaitRefusals(int count) throws IOException {
         Set<HttpConnection> refused = new HashSet<>();
         Eventually.until(() -> {

@@ -104,7 +104,7 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
         this.times = times;
         this.requests = requests;
         this.idleMillis = TimeUnit.SECONDS.toMillis(listener.getKeepAlive().getIdleTimeoutInSeconds());
-        // So much of a refused body is still read.
+        // The codec still reads a refused body, up to the size of a batch.
         setMaxPayloadRemainderToSkip(BodyLimit.BATCH.bytes(config));
         // Some clients send an empty JSON object with every request.
         setAllowPayloadForUndefinedHttpMethods(true);
