@@ -38,10 +38,8 @@ public final class Main {
 
     /** Runs a command with the given environment and streams, and returns its exit code. */
     static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... arguments) {
-        CountDownLatch never = new CountDownLatch(1);
-        Console console = new Console(environment, out, err, InstantSource.system(), System::nanoTime, duration -> {
-            var unused = never.await(duration.toNanos(), TimeUnit.NANOSECONDS);
-        });
+        Console console = new Console(environment, out, err, InstantSource.system(), System::nanoTime,
+ duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()));
         return Commands.run(console, arguments);
     }
 }

@@ -11,7 +11,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall completion}: prints a script that completes commands and options in a shell. */
 @Command(
         name = "completion",
         description = {

@@ -4,7 +4,6 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Subcommand;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall version}: the same as {@code rollcall --version}. */
 @Command(name = "version", description = "Prints the versions of this program and of Java.")
 final class VersionCommand implements Subcommand {
     @Override

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall cluster}: shows the nodes and links of a cluster, and what is wrong. */
 @Command(
         name = "cluster",
         description =

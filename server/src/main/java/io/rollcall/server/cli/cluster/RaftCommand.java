@@ -31,39 +31,32 @@ public final class RaftCommand {
     /** The answer to {@code add} may take a minute. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Sends one request and prints the answer, by default as JSON. */
-    abstract static class Request extends NodeCommand {
-        abstract JsonNode send(NodeClient node, Console console);
+    /** Sends one request and prints the answer as JSON. */
+ abstract static class Request extends NodeCommand {
+ abstract JsonNode send(NodeClient node, Console console);
 
-        void print(JsonNode answer, NodeClient node, Console console) {
-            console.printJson(answer);
-        }
-
-        @Override
-        public int run(Console console) {
-            NodeClient node = at.connect(console, TIMEOUT);
-            print(send(node, console), node, console);
-            return 0;
-        }
-    }
+ @Override
+ public int run(Console console) {
+ console.printJson(send(at.connect(console, TIMEOUT), console));
+ return 0;
+ }
+ }
 
     @Command(
             name = "status",
             description =
                     "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.")
-    static final class Status extends Request {
-        @Override
-        JsonNode send(NodeClient node, Console console) {
-            return node.ask("GET", "raft");
-        }
-
-        @Override
-        void print(JsonNode answer, NodeClient node, Console console) {
-            if (json.isWanted() || Terminal.find().isEmpty()) {
+    static final class Status extends NodeCommand {
+ @Override
+ public int run(Console console) {
+ NodeClient node = at.connect(console, TIMEOUT);
+ JsonNode answer = node.ask("GET", "raft");
+ if (json.isWanted() || Terminal.find().isEmpty()) {
                 console.printJson(answer);
             } else {
                 new RaftTable(node.as(RaftDocument.class, answer)).print(console.out());
-            }
+}
+return 0;
         }
     }
 

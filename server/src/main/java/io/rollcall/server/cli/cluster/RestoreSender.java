@@ -83,12 +83,8 @@ final class RestoreSender {
         }
     }
 
-    int restored() {
-        return restored;
-    }
-
-    /** Entries that stay as they are, each with the reason. */
-    List<RestoreDocument.Left> left() {
-        return left;
-    }
+    /** Sums up the answers so far. */
+ RestoreDocument result() {
+ return new RestoreDocument(restored, left);
+ }
 }

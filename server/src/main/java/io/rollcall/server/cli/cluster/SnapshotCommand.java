@@ -3,7 +3,6 @@ package io.rollcall.server.cli.cluster;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall snapshot}: backs up the persistent entries of a running cluster, and restores them. */
 @Command(
         name = "snapshot",
         description = "Saves all persistent entries to a file, or restores them, while the nodes run.",

@@ -81,20 +81,21 @@ final class SnapshotRestore extends NodeCommand {
             readFile(entry -> plan.replaced(entry.key()).ifPresent(version -> sender.add(entry.withVersion(version))));
             sender.send();
         }
-        if (json.isWanted()) {
-            console.printJson(new Restored(
+        RestoreDocument result = sender.result();
+if (json.isWanted()) {
+console.printJson(new Restored(
                     head.saved().toString(),
                     head.entries(),
                     plan.missing().size(),
                     changed,
                     plan.same(),
                     plan.others(),
-                    sender.restored(),
-                    sender.left()));
+                    result.restored(),
+                    result.left()));
         } else {
-            printResult(sender, console.out());
+            printResult(result, console.out());
         }
-        return sender.left().isEmpty() ? 0 : CommandFailedException.REFUSED;
+        return result.left().isEmpty() ? 0 : CommandFailedException.REFUSED;
     }
 
     /** Refuses a restore that the node's limits would stop halfway. Nodes of earlier releases report no limits. */
@@ -160,15 +161,15 @@ final class SnapshotRestore extends NodeCommand {
         }
     }
 
-    private void printResult(RestoreSender sender, PrintWriter out) {
+    private void printResult(RestoreDocument result, PrintWriter out) {
         if (dryRun) {
             out.println("Nothing was changed, because of --dry-run.");
             return;
         }
-        for (RestoreDocument.Left left : sender.left()) {
+        for (RestoreDocument.Left left : result.left()) {
             out.println("Not restored: " + Words.printable(left.app() + " " + left.id() + ": " + left.why()));
         }
-        out.println("Restored " + entries(sender.restored()) + ".");
+        out.println("Restored " + entries(result.restored()) + ".");
     }
 
     /** Returns a number of entries in words. */

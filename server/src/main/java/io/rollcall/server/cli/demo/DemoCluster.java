@@ -39,9 +39,12 @@ public final class DemoCluster implements AutoCloseable {
 
     private static final int SECRET_BYTES = 32;
     private static final long END_SECONDS = 15;
+ private static final List<String> JAVA = List.of(
+ Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+ "-Xmx256m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), "io.rollcall.server.Main");
 
     private final int count;
-    private final List<String> java;
+    
     private final List<String> arguments;
     private final ThreadFactory threads;
     private final PrintWriter out;
@@ -57,9 +60,9 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    public DemoCluster(int count, List<String> java, List<String> arguments, ThreadFactory threads, PrintWriter out) {
+    public DemoCluster(int count,  List<String> arguments, ThreadFactory threads, PrintWriter out) {
         this.count = count;
-        this.java = List.copyOf(java);
+        
         this.arguments = List.copyOf(arguments);
         this.threads = threads;
         this.out = out;
@@ -89,7 +92,7 @@ public final class DemoCluster implements AutoCloseable {
         String peers = ports.stream().map(port -> "http://127.0.0.1:" + port).collect(Collectors.joining(","));
         for (int number = 0; number < count; number++) {
             String name = name(number);
-            List<String> command = new ArrayList<>(java);
+            List<String> command = new ArrayList<>(JAVA);
             command.addAll(List.of("demo-node", "--share", (number + 1) + "/" + count));
             command.addAll(List.of("--name", name, "--bind", "127.0.0.1", "--port", "" + ports.get(number)));
             command.addAll(List.of("--peers", peers, "--cluster-secret-file", shared.toString()));

@@ -153,7 +153,7 @@ public final class DemoCommand extends SettingsCommand {
                         "--" + key.name() + " cannot go with " + NODES + " " + nodes + ": each node is given its own");
             }
         }
-        DemoCluster cluster = new DemoCluster(nodes, javaCommand(), arguments(settings), DemoCommand::daemon, out);
+        DemoCluster cluster = new DemoCluster(nodes, arguments(settings), DemoCommand::daemon, out);
         try {
             cluster.start(new SecureRandom());
             NodeProcess.closeAtExit(cluster::close);
@@ -167,15 +167,7 @@ public final class DemoCommand extends SettingsCommand {
         return 0;
     }
 
-    private static List<String> javaCommand() {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.rollcall.server.Main");
-    }
+    
 
     private static List<String> arguments(GivenSettings settings) {
         List<String> arguments = new ArrayList<>();

@@ -1,5 +1,9 @@
 package io.rollcall.server.cli.demo;
 
+import io.rollcall.server.cli.console.CommandFailedException;
+import io.rollcall.server.cli.remote.RegistryAddress;
+import io.rollcall.server.cli.remote.RegistryHttp;
+import java.util.Optional;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -9,23 +13,16 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-public final class ReadinessProbe {
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+final class ReadinessProbe {
     private static final long PAUSE_MILLIS = 200;
     private static final int MOST_QUESTIONS = 500;
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(PATIENCE)
-            .build();
+    private final RegistryHttp http = new RegistryHttp(Duration.ofMillis(500), Optional.empty());
 
-    /** Asks a node until it is ready. Gives up after 100 s to 350 s, or when {@code ended} reaches zero. */
-    public boolean await(String page, CountDownLatch ended) throws InterruptedException {
-        HttpRequest question = HttpRequest.newBuilder(URI.create(page + "health/ready"))
-                .timeout(PATIENCE)
-                .build();
+/** Asks a node until it is ready. Gives up after 100 s to 350 s, or when {@code ended} reaches zero. */
+    boolean await(String page, CountDownLatch ended) throws InterruptedException {
         for (int asked = 0; asked < MOST_QUESTIONS; asked++) {
-            if (isReady(question)) {
+            if (isReady(page)) {
                 return true;
             }
             if (ended.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -35,10 +32,10 @@ public final class ReadinessProbe {
         return false;
     }
 
-    private boolean isReady(HttpRequest question) throws InterruptedException {
-        try {
-            return http.send(question, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException notYet) {
+    private boolean isReady(String page) {
+ try {
+ return http.probe(RegistryAddress.parse("the demo", page), "health/ready").status() == 200;
+ } catch (CommandFailedException notYet) {
             return false;
         }
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import javax.net.ssl.SSLContext;
 import com.sun.management.OperatingSystemMXBean;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.peer.PeerAddress;
@@ -115,7 +116,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
 
     private List<Finding> examineEurekaServers() {
         try {
-            Optional<TrustedFile> trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
+            Optional<SSLContext> tls = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES).map(TrustedFile::context);
             Set<PeerAddress> servers = new TreeSet<>();
             for (PeerSource source : config.get(Keys.EUREKA_PEERS)) {
                 if (source instanceof PeerSource.Fixed fixed) {
@@ -123,7 +124,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
                 }
             }
             servers.removeAll(selves(servers));
-            return new EurekaServerCheck(config, List.copyOf(servers), new RegistryHttp(TIMEOUT, trusted)).run();
+            return new EurekaServerCheck(config, List.copyOf(servers), new RegistryHttp(TIMEOUT, tls)).run();
         } catch (InvalidConfigException reported) {
             return List.of();
         }
@@ -146,7 +147,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
         try (PeerGreeting greeting = new PeerGreeting(tls.outgoing(), secret.get(), config.get(Keys.NAME), random)) {
             found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
         }
-        found.addAll(new ClockCheck(config, clocks(others, RegistryHttp.withFilesOfNode(TIMEOUT, tls))).run());
+        found.addAll(new ClockCheck(config, clocks(others, new RegistryHttp(TIMEOUT, tls.outgoing()))).run());
         return found;
     }
 

@@ -30,7 +30,6 @@ import picocli.CommandLine.Help.Ansi.Style;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code rollcall doctor}: finds what keeps a node or a cluster from working. */
 @Command(
         name = "doctor",
         exitCodeList = {"0:no problem", "1:problems", "2:could not look, or an argument is wrong"},

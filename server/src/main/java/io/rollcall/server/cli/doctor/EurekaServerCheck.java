@@ -17,7 +17,7 @@ import java.util.List;
  * @param servers without this node, which may be in the list
  */
 record EurekaServerCheck(Config config, List<PeerAddress> servers, RegistryHttp http) implements Check {
-    private static final int MAX_ANSWER_BYTES = 1 << 16;
+    
 
     @Override
     public List<Finding> run() {
@@ -27,9 +27,8 @@ record EurekaServerCheck(Config config, List<PeerAddress> servers, RegistryHttp 
     private Finding check(String url) {
         // Without credentials: every node refuses the request in the same recognizable way.
         RegistryAddress address = RegistryAddress.parse(Keys.EUREKA_PEERS.name(), url);
-        URI version = URI.create(address.root() + "api/v1/version");
         try {
-            if (!isNode(http.send(address, http.request(address, version), MAX_ANSWER_BYTES))) {
+            if (!isNode(http.probe(address, "api/v1/version"))) {
                 return Finding.ok(url + " answers, and is no Rollcall node.");
             }
         } catch (CommandFailedException failed) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import java.io.UncheckedIOException;
 import io.rollcall.client.wire.Excerpt;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,18 +54,22 @@ record PortOwner(String pid, String command) {
         return sockets;
     }
 
-    private static boolean hasOpen(Path process, List<String> sockets) {
-        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
-            for (Path file : files.toList()) {
-                if (sockets.contains(Files.readSymbolicLink(file).toString())) {
-                    return true;
-                }
-            }
-        } catch (IOException endedOrForbidden) {
-            return false;
-        }
-        return false;
-    }
+    static boolean hasOpen(Path process, List<String> sockets) {
+ try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+ return files.map(PortOwner::target).anyMatch(sockets::contains);
+ } catch (IOException | UncheckedIOException endedOrForbidden) {
+ return false;
+ }
+ }
+
+ /** A busy process closes descriptors while they are listed. */
+ private static String target(Path descriptor) {
+ try {
+ return Files.readSymbolicLink(descriptor).toString();
+ } catch (IOException closed) {
+ return "";
+ }
+ }
 
     private static String command(Path process) throws IOException {
         return new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8)

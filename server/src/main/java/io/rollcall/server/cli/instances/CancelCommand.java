@@ -6,7 +6,6 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall cancel}: removes an instance. */
 @Command(
         name = "cancel",
         aliases = "deregister",

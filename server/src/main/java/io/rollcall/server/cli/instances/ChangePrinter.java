@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.protocol.v1.document.Documents;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.RegistryChange;
@@ -24,7 +26,7 @@ import java.util.concurrent.Flow;
 final class ChangePrinter implements Flow.Subscriber<RegistryChange> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    private final ObjectMapper mapper = new ObjectMapper();
+    
     private final Map<InstanceKey, InstanceStatus> statuses = new HashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Set<String> apps;
@@ -79,15 +81,14 @@ final class ChangePrinter implements Flow.Subscriber<RegistryChange> {
 
     /** Returns a change as {@code GET /api/v1/watch} describes it. */
     private String document(RegistryChange change) {
-        ObjectNode document = mapper.createObjectNode();
-        document.put("action", change.action().name());
+        ObjectNode document = JsonNodeFactory.instance.objectNode().put("action", change.action().name());
         if (change.action() == ActionType.DELETED) {
             return document.put("app", change.key().app())
                     .put("id", change.key().id())
                     .toString();
         }
         try {
-            document.setAll((ObjectNode) mapper.readTree(EurekaJson.registration(change.instance())));
+            document.setAll((ObjectNode) Documents.parse(EurekaJson.registration(change.instance())));
             return document.toString();
         } catch (IOException impossible) {
             throw new UncheckedIOException("an instance cannot be read back", impossible);

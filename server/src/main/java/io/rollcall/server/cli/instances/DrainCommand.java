@@ -13,7 +13,6 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code rollcall drain}: takes an instance out of service, and waits until the clients that watch know it. */
 @Command(name = "drain", description = "Takes an instance out of service, and ends when all watching clients know it.")
 public final class DrainCommand extends InstanceCommand {
     /** Each request waits at the node for a second, so that progress can be shown. */

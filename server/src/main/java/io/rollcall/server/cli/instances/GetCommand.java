@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall get}: shows one instance. */
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
 public final class GetCommand extends InstanceCommand {
     @Override

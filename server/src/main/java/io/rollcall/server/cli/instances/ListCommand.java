@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall ls}: lists applications, or the instances of one. */
 @Command(name = "ls", aliases = "list", description = "Lists all applications, or the instances of one.")
 public final class ListCommand extends NodeCommand {
     @Parameters(

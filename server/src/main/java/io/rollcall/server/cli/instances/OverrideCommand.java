@@ -11,7 +11,6 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall override}: sets or removes the status that an operator gives an instance. */
 @Command(
         name = "override",
         description = "Sets a status that counts more than what the instance says, or removes it again.")

@@ -34,7 +34,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall register}: keeps an instance registered until it is stopped or while a program runs, or stores a persistent entry. */
 @Command(
         name = "register",
         description = {

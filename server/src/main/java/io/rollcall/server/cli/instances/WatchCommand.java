@@ -16,7 +16,6 @@ import org.slf4j.Logger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall watch}: prints instances and each of their changes until it is stopped. */
 @Command(
         name = "watch",
         description = "Prints all instances, and then each change as it happens. With --json, one document a line.")

@@ -16,7 +16,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code rollcall import}: copies the instances of another registry to a node. */
 @Command(
         name = "import",
         exitCodeList = {

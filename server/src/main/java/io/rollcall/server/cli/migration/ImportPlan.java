@@ -57,9 +57,9 @@ record ImportPlan(
         String refusal = refusal(instance, nowMillis);
         if (refusal != null) {
             refused.put(instance.key(), refusal);
-        } else if (held == null || DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.NEWER_404) {
+        } else if (held == null || ListingComparison.compare(instance, held) == DirtyCheck.NEWER_404) {
             bring.add(instance);
-        } else if (DirtyCheck.of(dirty(instance), dirty(held)) == DirtyCheck.OLDER_409) {
+        } else if (ListingComparison.compare(instance, held) == DirtyCheck.OLDER_409) {
             left.put(instance.key(), "a newer one is there (by " + (dirty(held) - dirty(instance)) + " ms)");
         } else {
             Set<String> names =

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.migration;
 
+import io.rollcall.client.wire.UnusableInstance;
+import java.util.stream.Stream;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
@@ -46,7 +48,8 @@ final class ListingComparison {
                 }
             }
         }
-        unusable(first, second, differences);
+        unusableOnlyAt(first, second).forEach(one -> differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
+ unusableOnlyAt(second, first).forEach(one -> differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", null, one.reason())));
         return differences;
     }
 
@@ -54,20 +57,17 @@ final class ListingComparison {
     static Map<InstanceKey, RegisteredInstance> byKey(Listing snapshot) {
         Map<InstanceKey, RegisteredInstance> byKey = new LinkedHashMap<>();
         for (RegisteredInstance instance : snapshot.instances()) {
-            byKey.merge(
-                    instance.key(),
-                    instance,
-                    (one, other) -> DirtyCheck.of(
-                                            other.instance().lastDirtyTimestamp(),
-                                            one.instance().lastDirtyTimestamp())
-                                    == DirtyCheck.OLDER_409
-                            ? one
-                            : other);
+            byKey.merge(instance.key(), instance, (one, other) -> compare(other, one) == DirtyCheck.OLDER_409 ? one : other);
         }
         return byKey;
     }
 
-    private static @Nullable String presence(@Nullable RegisteredInstance instance) {
+    /** Compares client timestamps as a registry does when it receives {@code incoming}. */
+ static DirtyCheck compare(RegisteredInstance incoming, RegisteredInstance held) {
+ return DirtyCheck.of(incoming.instance().lastDirtyTimestamp(), held.instance().lastDirtyTimestamp());
+ }
+
+ private static @Nullable String presence(@Nullable RegisteredInstance instance) {
         return instance == null ? null : instance.instance().status().name();
     }
 
@@ -118,14 +118,7 @@ final class ListingComparison {
         return port.number() + (port.enabled() ? "" : " (disabled)");
     }
 
-    private static void unusable(Listing first, Listing second, List<InstanceDifference> into) {
-        first.unusable().stream()
-                .filter(one -> !second.unusable().contains(one))
-                .forEach(
-                        one -> into.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
-        second.unusable().stream()
-                .filter(other -> !first.unusable().contains(other))
-                .forEach(other ->
-                        into.add(new InstanceDifference(other.app(), other.id(), "unreadable", null, other.reason())));
+    private static Stream<UnusableInstance> unusableOnlyAt(Listing here, Listing there) {
+ return here.unusable().stream().filter(one -> !there.unusable().contains(one));
     }
 }

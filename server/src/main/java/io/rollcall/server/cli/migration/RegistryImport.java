@@ -23,15 +23,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code rollcall import}: copies the instances of one registry to another. Each imported instance gets one lease, as
+ * Copies the instances of one registry to another. Each imported instance gets one lease, as
  * after any registration. It stays if its client renews it at the new registry.
  */
 final class RegistryImport {
-    /** Exit code: all instances were imported or already present; in a dry run: would be. */
-    static final int DONE = 0;
-
-    /** Exit code: at least one instance was not imported, or would not be. */
-    static final int INCOMPLETE = 1;
+    private static final int INCOMPLETE = 1;
 
     private static final int MAX_LINES = 10_000;
     private static final int MAX_NAME_LENGTH = 120;
@@ -151,7 +147,7 @@ final class RegistryImport {
     }
 
     private static int code(Listing source, Map<InstanceKey, String> refused) {
-        return refused.isEmpty() && source.unusable().isEmpty() ? DONE : INCOMPLETE;
+        return refused.isEmpty() && source.unusable().isEmpty() ? 0 : INCOMPLETE;
     }
 
     private static String line(RegisteredInstance shown) {

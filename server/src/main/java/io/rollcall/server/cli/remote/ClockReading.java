@@ -15,7 +15,7 @@ import java.time.temporal.ChronoUnit;
  * @param ahead of the clock of this machine, to about a second; negative if it is behind
  */
 public record ClockReading(String node, Duration ahead) {
-    private static final int MAX_ANSWER_BYTES = 1 << 16;
+    
 
     /**
      * Reads the {@code Date} header of a health probe, which needs no credentials. Blocks.
@@ -23,8 +23,7 @@ public record ClockReading(String node, Duration ahead) {
      * @throws CommandFailedException if the node does not answer
      */
     public static ClockReading of(RegistryHttp http, RegistryAddress address, InstantSource wall) {
-        URI health = URI.create(address.root() + "health/live");
-        RegistryHttp.Answer answer = http.send(address, http.request(address, health), MAX_ANSWER_BYTES);
+        RegistryHttp.Answer answer = http.probe(address, "health/live");
         Instant here = wall.instant().truncatedTo(ChronoUnit.SECONDS);
         try {
             Instant there = DateTimeFormatter.RFC_1123_DATE_TIME.parse(answer.header("Date"), Instant::from);

@@ -23,7 +23,7 @@ public record NodeAccess(
         boolean areCredentialsTyped,
         Optional<OptionValue> namespace) {
     public RegistryHttp http(Duration within) {
-        return new RegistryHttp(within, trusted);
+        return new RegistryHttp(within, trusted.map(TrustedFile::context));
     }
 
     /** Parses the URL of the option or argument {@code what}. */

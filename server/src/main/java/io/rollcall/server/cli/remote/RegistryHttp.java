@@ -38,6 +38,7 @@ public final class RegistryHttp {
     /** Size limit of an answer after decompression. A million instances take about 1.5 GB. */
     private static final long MAX_UNPACKED_BYTES = 4L << 30;
 
+    private static final int MAX_PROBE_BYTES = 1 << 16;
     private static final Duration CONNECT = Duration.ofSeconds(5);
 
     private final HttpClient client;
@@ -45,18 +46,9 @@ public final class RegistryHttp {
 
     /**
      * @param within timeout for a complete answer
-     * @param trusted authorities that may sign the certificates of https servers; empty for those of Java
+     * @param tls trusts the authorities that may sign the certificates of https servers; empty for those of Java
      */
-    public RegistryHttp(Duration within, Optional<TrustedFile> trusted) {
-        this(trusted.map(TrustedFile::context), within);
-    }
-
-    /** Returns a client that accepts the same certificates as a node with these files. */
-    public static RegistryHttp withFilesOfNode(Duration within, TlsFiles files) {
-        return new RegistryHttp(files.outgoing(), within);
-    }
-
-    private RegistryHttp(Optional<SSLContext> tls, Duration within) {
+    public RegistryHttp(Duration within, Optional<SSLContext> tls) {
         this.within = within;
         HttpClient.Builder settings = HttpClient.newBuilder()
                 // The proxy of the JVM is meant for traffic that leaves the network.
@@ -95,6 +87,11 @@ public final class RegistryHttp {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).timeout(within);
         address.authorization().ifPresent(value -> request.header("Authorization", value));
         return request;
+    }
+
+    /** Sends a GET for a small answer to a path below the root of a node, and waits as {@link #await} does. */
+    public Answer probe(RegistryAddress address, String path) {
+        return send(address, request(address, URI.create(address.root() + path)), MAX_PROBE_BYTES);
     }
 
     /** Sends a request, and waits as {@link #await} does. */

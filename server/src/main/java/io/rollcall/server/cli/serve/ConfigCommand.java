@@ -8,7 +8,6 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code rollcall config}: prints the settings in force. */
 @Command(name = "config", description = "Prints the settings in force and where each comes from.")
 public final class ConfigCommand extends SettingsCommand {
     @Mixin

@@ -8,7 +8,6 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import picocli.CommandLine.Command;
 
-/** {@code rollcall serve}: runs a node until it is stopped. */
 @Command(name = "serve", description = "Runs a node until it is stopped. rollcall without a command does the same.")
 public final class ServeCommand extends SettingsCommand {
     public ServeCommand() {

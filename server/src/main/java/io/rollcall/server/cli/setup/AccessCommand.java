@@ -24,7 +24,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall access add|list|remove}: lists and changes the names in an access file. */
 @Command(
         name = "access",
         description = "Lists and changes who may use a node. A running node reads the file again every second.",

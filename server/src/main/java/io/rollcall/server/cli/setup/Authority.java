@@ -13,7 +13,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A certificate authority: its key and certificate, as the bytes of a PKCS #12 file. */
-final class Authority {
+@SuppressWarnings("ArrayRecordComponent") // never changed, never compared
+record Authority(Keytool keytool, byte[] store) {
     private static final String OWN = "authority";
     private static final String SIGNED = "signed";
     private static final int DAYS = 7_300;
@@ -23,16 +24,12 @@ final class Authority {
 
     private static final char[] PASSWORD = Keytool.PASSWORD.toCharArray();
 
-    private final Keytool keytool;
-    private final byte[] store;
+    
 
     /** A private key and its certificate, both in PEM. */
     record Identity(String key, String certificate) {}
 
-    Authority(Keytool keytool, byte[] store) {
-        this.keytool = keytool;
-        this.store = store;
-    }
+    
 
     /** @param name distinguishes this authority from others in a list of trusted ones */
     static Authority create(Keytool keytool, String name) throws IOException {
@@ -49,9 +46,7 @@ final class Authority {
         return arguments;
     }
 
-    byte[] store() {
-        return store.clone();
-    }
+    
 
     /** Creates and signs a key for a server with these hosts, which may also use it as a client. */
     Identity sign(String name, List<Host> hosts) throws IOException {

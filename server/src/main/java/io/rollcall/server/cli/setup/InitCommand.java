@@ -15,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall init}: writes certificates, secrets and configuration of secured nodes. */
 @Command(
         name = "init",
         description = {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code rollcall why}: says why callers see an instance, or do not, or which instances of an application came and went. */
 @Command(
         name = "why",
         description =

@@ -1,10 +1,14 @@
 package io.rollcall.server.protocol.v1;
 
+import java.util.Objects;
+import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.io.InputStream;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.ClassPathFile;
+
 import io.rollcall.server.protocol.JsonResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -19,7 +23,15 @@ public final class OpenApiResource {
     private static final String SERVERS = "\"servers\": [{ \"url\": \"";
 
     private final String description =
-            new String(ClassPathFile.read(OpenApiResource.class, "openapi.json"), StandardCharsets.UTF_8);
+            read();
+
+ private static String read() {
+ try (InputStream in = OpenApiResource.class.getResourceAsStream("openapi.json")) {
+ return new String(Objects.requireNonNull(in, "openapi.json is missing in this build").readAllBytes(), StandardCharsets.UTF_8);
+ } catch (IOException broken) {
+ throw new UncheckedIOException("openapi.json cannot be read from this build", broken);
+ }
+ }
 
     /** The server's URL in the description is the root below which the caller asked for it. */
     @GET

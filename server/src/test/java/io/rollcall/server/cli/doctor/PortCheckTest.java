@@ -1,5 +1,9 @@
 package io.rollcall.server.cli.doctor;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertNoProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,8 +37,22 @@ class PortCheckTest {
         }
     }
 
-    @Test
-    void free_ports_are_no_problem() {
+    /** A plain file stands for a descriptor that was closed after the listing: neither can be read as a link. */
+ @Test
+ void a_process_that_closes_other_descriptors_is_found(@TempDir Path process) throws IOException {
+ Path descriptors = Files.createDirectory(process.resolve("fd"));
+ for (int number = 0; number < 50; number++) {
+ Files.createFile(descriptors.resolve("" + number));
+ }
+ Files.delete(descriptors.resolve("25"));
+ Files.createSymbolicLink(descriptors.resolve("25"), Path.of("socket:[7]"));
+
+ assertThat(PortOwner.hasOpen(process, List.of("socket:[7]"))).isTrue();
+ assertThat(PortOwner.hasOpen(process, List.of("socket:[8]"))).isFalse();
+ }
+
+ @Test
+ void free_ports_are_no_problem() {
         assertNoProblem(new PortCheck(config("port=" + Ports.free())));
     }
 

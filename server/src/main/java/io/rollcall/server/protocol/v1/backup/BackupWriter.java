@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import java.security.DigestOutputStream;
 import io.rollcall.client.wire.Json;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
@@ -13,49 +14,37 @@ import java.util.zip.GZIPOutputStream;
 
 /** Writes all persistent entries as a compressed text of JSON lines. {@link BackupReader} describes them. */
 public final class BackupWriter {
-    private final OutputStream out;
-    private final MessageDigest digest = BackupReader.newDigest();
-
-    private BackupWriter(OutputStream out) {
-        this.out = out;
-    }
+    private BackupWriter() {}
 
     /** Writes the file, one entry at a time, and closes the stream. */
     public static void write(StoreCopy copy, Instant savedAt, OutputStream file) throws IOException {
-        try (OutputStream gzip = new GZIPOutputStream(file, 1 << 16)) {
-            new BackupWriter(gzip).writeAll(copy, savedAt);
-        }
-    }
+        try (var out = new DigestOutputStream(new GZIPOutputStream(file, 1 << 16), BackupReader.newDigest())) {
+ writeLine(out, json -> {
+ json.writeStartObject();
+ json.writeNumberField(BackupReader.FORMAT_FIELD, BackupReader.FORMAT);
+ json.writeNumberField("entries", copy.entries().size());
+ json.writeNumberField("seq", copy.seq());
+ json.writeStringField("saved", savedAt.toString());
+ json.writeEndObject();
+ });
+ // Sorted, so that two backups can be compared with diff.
+ List<PersistentEntry> sorted = copy.entries().stream()
+ .sorted(Comparator.comparing(PersistentEntry::key))
+ .toList();
+ for (PersistentEntry entry : sorted) {
+ writeLine(out, BackupEntry.of(entry)::write);
+ }
+ String sum = BackupReader.hex(out.getMessageDigest());
+ writeLine(out, json -> {
+ json.writeStartObject();
+ json.writeStringField(BackupReader.SUM_FIELD, sum);
+ json.writeEndObject();
+ });
+ }
+ }
 
-    private void writeAll(StoreCopy copy, Instant savedAt) throws IOException {
-        writeLine(json -> {
-            json.writeStartObject();
-            json.writeNumberField(BackupReader.FORMAT_FIELD, BackupReader.FORMAT);
-            json.writeNumberField("entries", copy.entries().size());
-            json.writeNumberField("seq", copy.seq());
-            json.writeStringField("saved", savedAt.toString());
-            json.writeEndObject();
-        });
-        // Sorted, so that two backups can be compared with diff.
-        List<PersistentEntry> sorted = copy.entries().stream()
-                .sorted(Comparator.comparing(PersistentEntry::key))
-                .toList();
-        for (PersistentEntry entry : sorted) {
-            writeLine(BackupEntry.of(entry)::write);
-        }
-        String sum = BackupReader.hex(digest);
-        writeLine(json -> {
-            json.writeStartObject();
-            json.writeStringField(BackupReader.SUM_FIELD, sum);
-            json.writeEndObject();
-        });
-    }
-
-    private void writeLine(Json.Writing content) throws IOException {
-        byte[] line = Json.write(content);
-        out.write(line);
-        out.write('\n');
-        digest.update(line);
-        digest.update((byte) '\n');
-    }
+ private static void writeLine(OutputStream out, Json.Writing content) throws IOException {
+ out.write(Json.write(content));
+ out.write('\n');
+ }
 }
