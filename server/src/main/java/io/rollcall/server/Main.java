@@ -9,7 +9,6 @@ import java.nio.charset.Charset;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Entry point of the command line. */
@@ -38,8 +37,13 @@ public final class Main {
 
     /** Runs a command with the given environment and streams, and returns its exit code. */
     static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... arguments) {
-        Console console = new Console(environment, out, err, InstantSource.system(), System::nanoTime,
- duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()));
+        Console console = new Console(
+                environment,
+                out,
+                err,
+                InstantSource.system(),
+                System::nanoTime,
+                duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()));
         return Commands.run(console, arguments);
     }
 }

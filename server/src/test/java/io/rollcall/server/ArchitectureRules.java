@@ -49,21 +49,20 @@ final class ArchitectureRules {
 
     /** A module uses only the JDK, slf4j, JSpecify and the packages listed for it. */
     static ArchRule staysWithin(String module) {
-        DescribedPredicate<JavaClass> allowed = resideInAnyPackage(
-                "java..", "javax.net.ssl..", "javax.security.auth..", "org.slf4j..", "org.jspecify..");
-        for (String root : allowedRoots(module)) {
-            allowed = allowed.or(resideInAPackage(root + ".."));
-        }
+        List<String> roots = MAY_USE.getOrDefault(module, List.of());
+        DescribedPredicate<JavaClass> allowed = isBelow(roots)
+                .or(isBelow(List.of("java", "javax.net.ssl", "javax.security.auth", "org.slf4j", "org.jspecify")));
         return noClasses()
                 .that()
                 .resideInAPackage(ROOT + "." + module + "..")
                 .should()
                 .dependOnClassesThat(not(allowed).and(not(primitive())))
-                .as("module " + module + " uses only " + allowedRoots(module));
+                .as("module " + module + " uses only " + roots);
     }
 
-    private static List<String> allowedRoots(String module) {
-        return MAY_USE.getOrDefault(module, List.of());
+    /** Matches the classes of these packages and of those below them. The patterns of ArchUnit are much slower. */
+    private static DescribedPredicate<JavaClass> isBelow(List<String> roots) {
+        return DescribedPredicate.describe("in " + roots, type -> roots.stream().anyMatch(root -> isIn(root, type)));
     }
 
     private static DescribedPredicate<JavaClass> primitive() {
@@ -103,10 +102,10 @@ final class ArchitectureRules {
             // The Nacos protocol uses only the public API of the gRPC and Netty that Ratis carries.
             .resideOutsideOfPackages("io.rollcall.raft.transport..", "io.rollcall.server.protocol.nacos..")
             .should()
-            .dependOnClassesThat(resideInAnyPackage(
-                            "org.apache.ratis.grpc..",
-                            "org.apache.ratis.thirdparty.io..",
-                            "org.apache.ratis.server.leader..")
+            .dependOnClassesThat(isBelow(List.of(
+                            "org.apache.ratis.grpc",
+                            "org.apache.ratis.thirdparty.io",
+                            "org.apache.ratis.server.leader"))
                     .or(named(
                             "org.apache.ratis.server.RaftServerRpc",
                             "org.apache.ratis.server.ServerFactory",
@@ -187,12 +186,13 @@ final class ArchitectureRules {
     }
 
     private static boolean isIn(String root, JavaClass type) {
-        return (type.getPackageName() + ".").startsWith(root + ".");
+        String name = type.getPackageName();
+        return name.startsWith(root) && (name.length() == root.length() || name.charAt(root.length()) == '.');
     }
 
     /** Returns the first part of the class's package below the root. */
     private static String packageBelow(String root, JavaClass type) {
-        return (type.getPackageName() + ".").substring(root.length() + 1).replaceFirst("[.].*", "");
+        return (type.getPackageName() + ".").substring(root.length() + 1).split("\\.", 2)[0];
     }
 
     /** The only classes that may use real clocks and create threads. */
@@ -280,11 +280,13 @@ final class ArchitectureRules {
     /** A call, or a reference as in {@code System::nanoTime}. */
     private static DescribedPredicate<JavaAccess<?>> call(
             String what, String owner, String method, Predicate<List<JavaClass>> parameters) {
+        Predicate<String> isOwner = Pattern.compile(owner).asMatchPredicate();
+        Predicate<String> isMethod = Pattern.compile(method).asMatchPredicate();
         return DescribedPredicate.describe(
                 what,
                 access -> access.getTarget() instanceof CodeUnitAccessTarget called
-                        && Pattern.matches(owner, called.getOwner().getName())
-                        && Pattern.matches(method, called.getName())
+                        && isMethod.test(called.getName())
+                        && isOwner.test(called.getOwner().getName())
                         && parameters.test(called.getRawParameterTypes()));
     }
 

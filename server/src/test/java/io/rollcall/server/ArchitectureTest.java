@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -62,7 +63,7 @@ class ArchitectureTest {
     private static final String PROTOCOLS = "io.rollcall.server.protocol";
     private static final String CYCLE = "io.rollcall.server.planted.cycle";
 
-    private static Map<String, ArchRule> rules() {
+    static Stream<Named<ArchRule>> rules() {
         Map<String, ArchRule> rules = new TreeMap<>();
         for (String module : List.of("client", "replication", "raft")) {
             rules.put(module + " stays within", staysWithin(module));
@@ -83,21 +84,13 @@ class ArchitectureTest {
         rules.put("names", NAMES_SAY_WHAT_A_CLASS_IS);
         rules.put("null-marked", EVERY_PACKAGE_IS_NULL_MARKED);
         rules.put("resources", RESOURCES_HAVE_ONLY_FINAL_FIELDS);
-        return rules;
-    }
-
-    static List<String> ruleNames() {
-        return List.copyOf(rules().keySet());
+        return rules.entrySet().stream().map(rule -> Named.of(rule.getKey(), rule.getValue()));
     }
 
     @ParameterizedTest
-    @MethodSource("ruleNames")
-    void the_code_obeys(String name) {
-        ArchRule rule = rules().get(name);
-        assertThat(rule).isNotNull();
-        if (rule != null) {
-            rule.allowEmptyShould(true).check(CODE);
-        }
+    @MethodSource("rules")
+    void the_code_obeys(ArchRule rule) {
+        rule.allowEmptyShould(true).check(CODE);
     }
 
     /** No other header may grant rights. Class files do not show who uses a constant, so the test reads the sources. */

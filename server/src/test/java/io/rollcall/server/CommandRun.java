@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -36,8 +37,13 @@ public record CommandRun(int code, String out, String err) {
 
     /** Runs a command that does not wait between its attempts. */
     public static CommandRun withoutPauses(String... arguments) {
+        return onClock(() -> 0, pause -> {}, arguments);
+    }
+
+    /** Runs a command whose monotonic clock and pauses the test controls. */
+    public static CommandRun onClock(LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
         return of((out, err) ->
-                Commands.run(new Console(Map.of(), out, err, InstantSource.system(), () -> 0, pause -> {}), arguments));
+                Commands.run(new Console(Map.of(), out, err, InstantSource.system(), nanos, sleeper), arguments));
     }
 
     private static CommandRun of(ToIntBiFunction<PrintWriter, PrintWriter> command) {

@@ -106,12 +106,11 @@ class PlantedBugsTest {
     @CsvSource({
         "ErrorProneBug, ErrorProneBug.java:9: error: [CollectionIncompatibleType]",
         "NullBug, NullBug.java:9: error: [NullAway]",
-        "LintBug, LintBug.java:8: warning: [rawtypes]",
-        "LintBug, error: warnings found",
+        "LintBug, LintBug.java:8: warning: [rawtypes]|error: warnings found",
     })
-    void each_analyzer_rejects_its_planted_bug(String bug, String message) throws Exception {
+    void each_analyzer_rejects_its_planted_bug(String bug, String messages) throws Exception {
         Verdict verdict = compile(bug);
-        assertThat(verdict.said).contains(message);
+        assertThat(verdict.said).contains(messages.split("\\|", -1));
         assertThat(verdict.exit).isNotZero();
     }
 

@@ -85,6 +85,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private long heapBytes = Runtime.getRuntime().maxMemory();
         private HttpTuning tuning = HttpTuning.DEFAULT;
         private boolean inRealTime;
+        private boolean onlyVirtualTime;
 
         private Setup(Map<String, String> settings) {
             this.settings = settings;
@@ -129,6 +130,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
             return this;
         }
 
+        /** Lets no real time pass for watches either. They get a change only when the test moves the clock. */
+        public Setup onlyVirtualTime() {
+            onlyVirtualTime = true;
+            return this;
+        }
+
         public LocalNode start() {
             return new LocalNode(this);
         }
@@ -163,7 +170,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
                 Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings),
                 setup.inRealTime
                         ? new SystemEnvironment()
-                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, store),
+                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, store, setup.onlyVirtualTime),
                 features);
         budget = node.budget();
         replica = node.core().replica();

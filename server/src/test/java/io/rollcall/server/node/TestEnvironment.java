@@ -36,13 +36,16 @@ final class TestEnvironment implements Environment {
     private final long heapBytes;
     private final HttpTuning tuning;
     private final PersistentStore store;
+    private final boolean onlyVirtualTime;
     private volatile boolean closed;
 
-    TestEnvironment(VirtualTime time, long heapBytes, HttpTuning tuning, PersistentStore store) {
+    TestEnvironment(
+            VirtualTime time, long heapBytes, HttpTuning tuning, PersistentStore store, boolean onlyVirtualTime) {
         this.time = time;
         this.heapBytes = heapBytes;
         this.tuning = tuning;
         this.store = store;
+        this.onlyVirtualTime = onlyVirtualTime;
     }
 
     @Override
@@ -69,7 +72,9 @@ final class TestEnvironment implements Environment {
     public Loop loop(String name) {
         VirtualTime.VirtualLoop loop = time.loop(name);
         loops.add(loop);
-        return ALSO_REAL_TIME.contains(name) ? new BothTimes(loop, system.loop(name + "-timers")) : loop;
+        return !onlyVirtualTime && ALSO_REAL_TIME.contains(name)
+                ? new BothTimes(loop, system.loop(name + "-timers"))
+                : loop;
     }
 
     /** A loop whose clock is the sum of virtual and real time. A timer runs when either has passed. */

@@ -32,31 +32,31 @@ public final class RaftCommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Sends one request and prints the answer as JSON. */
- abstract static class Request extends NodeCommand {
- abstract JsonNode send(NodeClient node, Console console);
+    abstract static class Request extends NodeCommand {
+        abstract JsonNode send(NodeClient node, Console console);
 
- @Override
- public int run(Console console) {
- console.printJson(send(at.connect(console, TIMEOUT), console));
- return 0;
- }
- }
+        @Override
+        public int run(Console console) {
+            console.printJson(send(at.connect(console, TIMEOUT), console));
+            return 0;
+        }
+    }
 
     @Command(
             name = "status",
             description =
                     "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.")
     static final class Status extends NodeCommand {
- @Override
- public int run(Console console) {
- NodeClient node = at.connect(console, TIMEOUT);
- JsonNode answer = node.ask("GET", "raft");
- if (json.isWanted() || Terminal.find().isEmpty()) {
+        @Override
+        public int run(Console console) {
+            NodeClient node = at.connect(console, TIMEOUT);
+            JsonNode answer = node.ask("GET", "raft");
+            if (json.isWanted() || Terminal.find().isEmpty()) {
                 console.printJson(answer);
             } else {
                 new RaftTable(node.as(RaftDocument.class, answer)).print(console.out());
-}
-return 0;
+            }
+            return 0;
         }
     }
 

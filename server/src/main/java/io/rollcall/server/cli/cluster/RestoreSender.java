@@ -84,7 +84,7 @@ final class RestoreSender {
     }
 
     /** Sums up the answers so far. */
- RestoreDocument result() {
- return new RestoreDocument(restored, left);
- }
+    RestoreDocument result() {
+        return new RestoreDocument(restored, left);
+    }
 }

@@ -82,8 +82,8 @@ final class SnapshotRestore extends NodeCommand {
             sender.send();
         }
         RestoreDocument result = sender.result();
-if (json.isWanted()) {
-console.printJson(new Restored(
+        if (json.isWanted()) {
+            console.printJson(new Restored(
                     head.saved().toString(),
                     head.entries(),
                     plan.missing().size(),

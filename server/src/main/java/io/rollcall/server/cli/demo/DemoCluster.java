@@ -39,12 +39,16 @@ public final class DemoCluster implements AutoCloseable {
 
     private static final int SECRET_BYTES = 32;
     private static final long END_SECONDS = 15;
- private static final List<String> JAVA = List.of(
- Path.of(System.getProperty("java.home"), "bin", "java").toString(),
- "-Xmx256m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), "io.rollcall.server.Main");
+    private static final List<String> JAVA = List.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "io.rollcall.server.Main");
 
     private final int count;
-    
+
     private final List<String> arguments;
     private final ThreadFactory threads;
     private final PrintWriter out;
@@ -60,9 +64,9 @@ public final class DemoCluster implements AutoCloseable {
         }
     }
 
-    public DemoCluster(int count,  List<String> arguments, ThreadFactory threads, PrintWriter out) {
+    public DemoCluster(int count, List<String> arguments, ThreadFactory threads, PrintWriter out) {
         this.count = count;
-        
+
         this.arguments = List.copyOf(arguments);
         this.threads = threads;
         this.out = out;

@@ -167,8 +167,6 @@ public final class DemoCommand extends SettingsCommand {
         return 0;
     }
 
-    
-
     private static List<String> arguments(GivenSettings settings) {
         List<String> arguments = new ArrayList<>();
         if (settings.config().setting(Keys.LOG_LEVEL).source().equals("default")) {

@@ -3,13 +3,8 @@ package io.rollcall.server.cli.demo;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import java.util.Optional;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +14,7 @@ final class ReadinessProbe {
 
     private final RegistryHttp http = new RegistryHttp(Duration.ofMillis(500), Optional.empty());
 
-/** Asks a node until it is ready. Gives up after 100 s to 350 s, or when {@code ended} reaches zero. */
+    /** Asks a node until it is ready. Gives up after 100 s to 350 s, or when {@code ended} reaches zero. */
     boolean await(String page, CountDownLatch ended) throws InterruptedException {
         for (int asked = 0; asked < MOST_QUESTIONS; asked++) {
             if (isReady(page)) {
@@ -33,9 +28,11 @@ final class ReadinessProbe {
     }
 
     private boolean isReady(String page) {
- try {
- return http.probe(RegistryAddress.parse("the demo", page), "health/ready").status() == 200;
- } catch (CommandFailedException notYet) {
+        try {
+            return http.probe(RegistryAddress.parse("the demo", page), "health/ready")
+                            .status()
+                    == 200;
+        } catch (CommandFailedException notYet) {
             return false;
         }
     }

@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import javax.net.ssl.SSLContext;
 import com.sun.management.OperatingSystemMXBean;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.replication.peer.PeerAddress;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
 
 /**
  * Runs all checks of a configuration and its cluster.
@@ -116,7 +116,8 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
 
     private List<Finding> examineEurekaServers() {
         try {
-            Optional<SSLContext> tls = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES).map(TrustedFile::context);
+            Optional<SSLContext> tls =
+                    TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES).map(TrustedFile::context);
             Set<PeerAddress> servers = new TreeSet<>();
             for (PeerSource source : config.get(Keys.EUREKA_PEERS)) {
                 if (source instanceof PeerSource.Fixed fixed) {

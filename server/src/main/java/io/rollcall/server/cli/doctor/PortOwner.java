@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
-import java.io.UncheckedIOException;
 import io.rollcall.client.wire.Excerpt;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,21 +55,21 @@ record PortOwner(String pid, String command) {
     }
 
     static boolean hasOpen(Path process, List<String> sockets) {
- try (Stream<Path> files = Files.list(process.resolve("fd"))) {
- return files.map(PortOwner::target).anyMatch(sockets::contains);
- } catch (IOException | UncheckedIOException endedOrForbidden) {
- return false;
- }
- }
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            return files.map(PortOwner::target).anyMatch(sockets::contains);
+        } catch (IOException | UncheckedIOException endedOrForbidden) {
+            return false;
+        }
+    }
 
- /** A busy process closes descriptors while they are listed. */
- private static String target(Path descriptor) {
- try {
- return Files.readSymbolicLink(descriptor).toString();
- } catch (IOException closed) {
- return "";
- }
- }
+    /** A busy process closes descriptors while they are listed. */
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException closed) {
+            return "";
+        }
+    }
 
     private static String command(Path process) throws IOException {
         return new String(Files.readAllBytes(process.resolve("cmdline")), StandardCharsets.UTF_8)

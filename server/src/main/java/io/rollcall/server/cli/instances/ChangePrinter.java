@@ -1,8 +1,6 @@
 package io.rollcall.server.cli.instances;
 
-import io.rollcall.server.protocol.v1.document.Documents;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.model.ActionType;
@@ -12,6 +10,7 @@ import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.ZoneId;
@@ -26,7 +25,6 @@ import java.util.concurrent.Flow;
 final class ChangePrinter implements Flow.Subscriber<RegistryChange> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    
     private final Map<InstanceKey, InstanceStatus> statuses = new HashMap<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Set<String> apps;
@@ -81,7 +79,9 @@ final class ChangePrinter implements Flow.Subscriber<RegistryChange> {
 
     /** Returns a change as {@code GET /api/v1/watch} describes it. */
     private String document(RegistryChange change) {
-        ObjectNode document = JsonNodeFactory.instance.objectNode().put("action", change.action().name());
+        ObjectNode document = JsonNodeFactory.instance
+                .objectNode()
+                .put("action", change.action().name());
         if (change.action() == ActionType.DELETED) {
             return document.put("app", change.key().app())
                     .put("id", change.key().id())

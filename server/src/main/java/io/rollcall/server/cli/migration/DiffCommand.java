@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
                 "Shows what differs between two registries, each a Rollcall node, a Eureka server or a Nacos server.")
 public final class DiffCommand implements Subcommand {
     private static final int DIFFERENT = 1;
- private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
- private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are."
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+    private static final String URL = "URL of a registry; https://name:password@host/ where it asks who you are."
             + " That of a Nacos server ends with /nacos.";
 
     @Parameters(index = "0", paramLabel = "FIRST", description = URL)
@@ -68,65 +68,70 @@ public final class DiffCommand implements Subcommand {
         Supplier<Listing> first = options.reader(one, access, http, console);
         Supplier<Listing> second = options.reader(other, access, http, console);
         Supplier<DiffReport> comparison = () -> DiffReport.of(first.get(), second.get());
- if (watches) {
- return watch(comparison, console);
+        if (watches) {
+            return watch(comparison, console);
         }
         if (equalFor != null || timeout != null) {
             throw new CommandFailedException((equalFor != null ? "--for" : "--timeout") + " goes with --watch only");
         }
         DiffReport report = comparison.get();
- print(report, console);
- return report.isEqual() ? 0 : DIFFERENT;
- }
+        print(report, console);
+        return report.isEqual() ? 0 : DIFFERENT;
+    }
 
- /** Compares until the registries were equal without a break. Progress goes to standard error, apart from the report. */
- private int watch(Supplier<DiffReport> comparison, Console console) {
- Duration length = Objects.requireNonNullElse(equalFor, Duration.ofSeconds(10));
- Duration limit = Objects.requireNonNullElse(timeout, Duration.ofMinutes(5));
- long start = console.nanos().getAsLong();
- @Nullable Duration equalSince = null;
- String lastProgress = "";
- while (true) {
- Duration comparedAt = console.since(start);
- @Nullable DiffReport report = null;
- String progress;
- try {
- report = comparison.get();
- progress = report.summary();
- } catch (CommandFailedException unread) {
- progress = unread.getMessage();
- }
- // The time starts after both answers have arrived: the state before that is unknown.
- equalSince = report != null && report.isEqual() ? Objects.requireNonNullElse(equalSince, console.since(start)) : null;
- if (!progress.equals(lastProgress)) {
- console.err().println("after " + comparedAt.toSeconds() + " s: " + progress);
- lastProgress = progress;
- }
- if (report != null && equalSince != null && comparedAt.minus(equalSince).compareTo(length) >= 0) {
- print(report, console);
- return 0;
- }
- if (console.since(start).compareTo(limit) >= 0) {
- return giveUp("given up after " + limit.toSeconds() + " s: ", report, progress, console);
- }
- console.sleep(WATCH_INTERVAL);
- }
- }
+    /** Compares until the registries were equal without a break. Progress goes to standard error, apart from the report. */
+    private int watch(Supplier<DiffReport> comparison, Console console) {
+        Duration length = Objects.requireNonNullElse(equalFor, Duration.ofSeconds(10));
+        Duration limit = Objects.requireNonNullElse(timeout, Duration.ofMinutes(5));
+        long start = console.nanos().getAsLong();
+        @Nullable Duration equalSince = null;
+        String lastProgress = "";
+        while (true) {
+            Duration comparedAt = console.since(start);
+            @Nullable DiffReport report = null;
+            String progress;
+            try {
+                report = comparison.get();
+                progress = report.summary();
+            } catch (CommandFailedException unread) {
+                progress = unread.getMessage();
+            }
+            // The time starts after both answers have arrived: the state before that is unknown.
+            equalSince = report != null && report.isEqual()
+                    ? Objects.requireNonNullElse(equalSince, console.since(start))
+                    : null;
+            if (!progress.equals(lastProgress)) {
+                console.err().println("after " + comparedAt.toSeconds() + " s: " + progress);
+                lastProgress = progress;
+            }
+            if (report != null
+                    && equalSince != null
+                    && comparedAt.minus(equalSince).compareTo(length) >= 0) {
+                print(report, console);
+                return 0;
+            }
+            if (console.since(start).compareTo(limit) >= 0) {
+                return giveUp("given up after " + limit.toSeconds() + " s: ", report, progress, console);
+            }
+            console.sleep(WATCH_INTERVAL);
+        }
+    }
 
- private int giveUp(String givenUp, @Nullable DiffReport report, String trouble, Console console) {
- if (report == null) {
- throw new CommandFailedException(givenUp + trouble);
- }
- print(report, console);
- console.err().println("rollcall: " + givenUp + (report.isEqual() ? "not equal for long enough" : "still different"));
- return DIFFERENT;
- }
+    private int giveUp(String givenUp, @Nullable DiffReport report, String trouble, Console console) {
+        if (report == null) {
+            throw new CommandFailedException(givenUp + trouble);
+        }
+        print(report, console);
+        console.err()
+                .println("rollcall: " + givenUp + (report.isEqual() ? "not equal for long enough" : "still different"));
+        return DIFFERENT;
+    }
 
- private void print(DiffReport report, Console console) {
- if (json) {
- report.printJson(console.out());
- } else {
- report.print(console.out());
- }
- }
+    private void print(DiffReport report, Console console) {
+        if (json) {
+            report.printJson(console.out());
+        } else {
+            report.print(console.out());
+        }
+    }
 }

@@ -1,11 +1,10 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.client.wire.UnusableInstance;
-import java.util.stream.Stream;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.replication.record.DirtyCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +48,12 @@ final class ListingComparison {
                 }
             }
         }
-        unusableOnlyAt(first, second).forEach(one -> differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
- unusableOnlyAt(second, first).forEach(one -> differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", null, one.reason())));
+        unusableOnlyAt(first, second)
+                .forEach(one ->
+                        differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", one.reason(), null)));
+        unusableOnlyAt(second, first)
+                .forEach(one ->
+                        differences.add(new InstanceDifference(one.app(), one.id(), "unreadable", null, one.reason())));
         return differences;
     }
 
@@ -57,17 +61,21 @@ final class ListingComparison {
     static Map<InstanceKey, RegisteredInstance> byKey(Listing snapshot) {
         Map<InstanceKey, RegisteredInstance> byKey = new LinkedHashMap<>();
         for (RegisteredInstance instance : snapshot.instances()) {
-            byKey.merge(instance.key(), instance, (one, other) -> compare(other, one) == DirtyCheck.OLDER_409 ? one : other);
+            byKey.merge(
+                    instance.key(),
+                    instance,
+                    (one, other) -> compare(other, one) == DirtyCheck.OLDER_409 ? one : other);
         }
         return byKey;
     }
 
     /** Compares client timestamps as a registry does when it receives {@code incoming}. */
- static DirtyCheck compare(RegisteredInstance incoming, RegisteredInstance held) {
- return DirtyCheck.of(incoming.instance().lastDirtyTimestamp(), held.instance().lastDirtyTimestamp());
- }
+    static DirtyCheck compare(RegisteredInstance incoming, RegisteredInstance held) {
+        return DirtyCheck.of(
+                incoming.instance().lastDirtyTimestamp(), held.instance().lastDirtyTimestamp());
+    }
 
- private static @Nullable String presence(@Nullable RegisteredInstance instance) {
+    private static @Nullable String presence(@Nullable RegisteredInstance instance) {
         return instance == null ? null : instance.instance().status().name();
     }
 
@@ -119,6 +127,6 @@ final class ListingComparison {
     }
 
     private static Stream<UnusableInstance> unusableOnlyAt(Listing here, Listing there) {
- return here.unusable().stream().filter(one -> !there.unusable().contains(one));
+        return here.unusable().stream().filter(one -> !there.unusable().contains(one));
     }
 }

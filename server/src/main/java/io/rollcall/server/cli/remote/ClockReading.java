@@ -1,7 +1,6 @@
 package io.rollcall.server.cli.remote;
 
 import io.rollcall.server.cli.console.CommandFailedException;
-import java.net.URI;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +14,6 @@ import java.time.temporal.ChronoUnit;
  * @param ahead of the clock of this machine, to about a second; negative if it is behind
  */
 public record ClockReading(String node, Duration ahead) {
-    
 
     /**
      * Reads the {@code Date} header of a health probe, which needs no credentials. Blocks.

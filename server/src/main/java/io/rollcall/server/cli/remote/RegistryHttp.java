@@ -1,12 +1,10 @@
 package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.tls.TlsFailure;
-import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.platform.tls.TlsFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -24,12 +24,8 @@ record Authority(Keytool keytool, byte[] store) {
 
     private static final char[] PASSWORD = Keytool.PASSWORD.toCharArray();
 
-    
-
     /** A private key and its certificate, both in PEM. */
     record Identity(String key, String certificate) {}
-
-    
 
     /** @param name distinguishes this authority from others in a list of trusted ones */
     static Authority create(Keytool keytool, String name) throws IOException {
@@ -45,8 +41,6 @@ record Authority(Keytool keytool, byte[] store) {
         arguments.addAll(List.of("-startdate", "-1d", "-validity", Integer.toString(days)));
         return arguments;
     }
-
-    
 
     /** Creates and signs a key for a server with these hosts, which may also use it as a client. */
     Identity sign(String name, List<Host> hosts) throws IOException {

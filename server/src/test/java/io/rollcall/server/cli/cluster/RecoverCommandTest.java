@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.cluster;
 
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
@@ -10,7 +11,6 @@ import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 class RecoverCommandTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     Path folder = Path.of(".");

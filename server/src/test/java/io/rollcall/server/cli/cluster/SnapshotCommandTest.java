@@ -210,15 +210,14 @@ class SnapshotCommandTest {
                 "(?s)\\n[^\\n]*sha256.*||it is cut off after line 3: its checksum is missing",
             })
     void a_damaged_file_is_refused_before_anything_changes(String part, String by, String message) throws IOException {
-        persist(node, "db-1");
-        persist(node, "db-2");
+        List<InstanceKey> keys = List.of(persist(node, "db-1"), persist(node, "db-2"));
         save();
+        keys.forEach(node::cancel);
         String text = text();
         Files.writeString(file, text.replaceFirst(part, by == null ? "" : by), StandardCharsets.UTF_8);
-        try (LocalNode other = new LocalNode()) {
-            run(other, "restore").expectFailure(2, "cannot restore " + file + ": " + message);
-            assertThat(other.store.copy().entries()).isEmpty();
-        }
+        run(node, "restore").expectFailure(2, "cannot restore " + file + ": " + message);
+
+        assertThat(node.store.copy().entries()).isEmpty();
     }
 
     @Test

@@ -1,9 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertNoProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +8,11 @@ import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PortCheckTest {
     @Test
@@ -38,21 +38,21 @@ class PortCheckTest {
     }
 
     /** A plain file stands for a descriptor that was closed after the listing: neither can be read as a link. */
- @Test
- void a_process_that_closes_other_descriptors_is_found(@TempDir Path process) throws IOException {
- Path descriptors = Files.createDirectory(process.resolve("fd"));
- for (int number = 0; number < 50; number++) {
- Files.createFile(descriptors.resolve("" + number));
- }
- Files.delete(descriptors.resolve("25"));
- Files.createSymbolicLink(descriptors.resolve("25"), Path.of("socket:[7]"));
+    @Test
+    void a_process_that_closes_other_descriptors_is_found(@TempDir Path process) throws IOException {
+        Path descriptors = Files.createDirectory(process.resolve("fd"));
+        for (int number = 0; number < 50; number++) {
+            Files.createFile(descriptors.resolve("" + number));
+        }
+        Files.delete(descriptors.resolve("25"));
+        Files.createSymbolicLink(descriptors.resolve("25"), Path.of("socket:[7]"));
 
- assertThat(PortOwner.hasOpen(process, List.of("socket:[7]"))).isTrue();
- assertThat(PortOwner.hasOpen(process, List.of("socket:[8]"))).isFalse();
- }
+        assertThat(PortOwner.hasOpen(process, List.of("socket:[7]"))).isTrue();
+        assertThat(PortOwner.hasOpen(process, List.of("socket:[8]"))).isFalse();
+    }
 
- @Test
- void free_ports_are_no_problem() {
+    @Test
+    void free_ports_are_no_problem() {
         assertNoProblem(new PortCheck(config("port=" + Ports.free())));
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
@@ -16,10 +17,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +31,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class RegisterCommandTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** For commands that are refused before they register. */
+    @AutoClose
+    private static final LocalNode idle = new LocalNode();
 
     @TempDir
     Path folder = Path.of(".");
@@ -123,12 +128,11 @@ class RegisterCommandTest {
 
     @Test
     void a_port_that_answers_before_the_program_starts_is_refused() throws IOException {
-        try (LocalNode node = LocalNode.inRealTime();
-                ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = "" + other.getLocalPort();
 
             CommandRun run = CommandRun.of(
-                    "register", "shop", "--id", "s", "--port", port, "--at", node.url(), "--", "sh", "-c", "exit 0");
+                    "register", "shop", "--id", "s", "--port", port, "--at", idle.url(), "--", "sh", "-c", "exit 0");
 
             run.expectFailure(2, "port " + port + " answers before the program", "--now");
         }
@@ -164,11 +168,10 @@ class RegisterCommandTest {
                 "register shop --id a --port 80 --host no.such.host.invalid|'no.such.host.invalid' is not known",
                 "register shop --id a --port 80 --host= --ip 10.0.0.7|--host is empty",
                 "register shop --id a --port 80 --persistent -- sh|--persistent runs no program",
-                "register shop --id a --port 80 --at NODE -- no-such-program|cannot start the program",
+                "register shop --id a --port 80 -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
-        try (LocalNode node = new LocalNode()) {
-            CommandRun.of(arguments.replace("NODE", node.url()).split(" ", -1)).expectFailure(2, message);
-        }
+        CommandRun.of(Map.of("ROLLCALL_AT", idle.url()), arguments.split(" ", -1))
+                .expectFailure(2, message);
     }
 }

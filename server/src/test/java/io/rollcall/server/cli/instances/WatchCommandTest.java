@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.instances;
 
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +15,6 @@ import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 class WatchCommandTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private static final Instance SHOP = Instances.up("SHOP", "s-1");
 
     private static String await(TestProcess watch, String line) {

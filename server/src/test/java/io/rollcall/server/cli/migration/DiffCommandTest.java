@@ -7,18 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.CommandRun;
-import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.cli.remote.RegistryAddress;
-import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.LocalNode;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -33,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiffCommandTest {
     @AutoClose
-    private final LocalNode ours = LocalNode.inRealTime();
+    private final LocalNode ours = new LocalNode();
 
     @AutoClose
     private final ListingServer theirs = new ListingServer();
@@ -41,8 +34,6 @@ class DiffCommandTest {
     /** Events of a watch, one for each second. */
     private final Queue<Runnable> seconds = new ArrayDeque<>();
 
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
     private long nanos;
 
     @BeforeAll
@@ -54,8 +45,7 @@ class DiffCommandTest {
     void reset() {
         nanos = 0;
         seconds.clear();
-        out.getBuffer().setLength(0);
-        err.getBuffer().setLength(0);
+
         theirs.lists(up("ORDERS", "o-1"));
     }
 
@@ -75,27 +65,16 @@ class DiffCommandTest {
         assertThat(run.err()).hasLineCount(1).contains("has no namespaces, so all of it is read");
     }
 
-    private int watch(Duration length, Duration timeout) {
-        Console around = new Console(
-                Map.of(),
-                new PrintWriter(out, true),
-                new PrintWriter(err, true),
-                () -> Instant.EPOCH,
-                () -> nanos,
-                pause -> {
-                    nanos += pause.toNanos();
-                    Runnable next = seconds.poll();
-                    if (next != null) {
-                        next.run();
-                    }
-                });
-        ListingReader reader = new ListingReader(new RegistryHttp(Duration.ofMinutes(1), Optional.empty()));
-        return new RegistryDiff(around, false)
-                .watch(
-                        () -> reader.read(RegistryAddress.parse("FIRST", ours.url())),
-                        () -> reader.read(RegistryAddress.parse("SECOND", theirs.url())),
-                        length,
-                        timeout);
+    private CommandRun watch(String length, String timeout) {
+        String[] command = {"diff", ours.url(), theirs.url(), "--watch", "--for", length, "--timeout", timeout};
+        return CommandRun.onClock(() -> nanos, this::pause, command);
+    }
+
+    private void pause(Duration pause) {
+        nanos += pause.toNanos();
+        if (!seconds.isEmpty()) {
+            seconds.remove().run();
+        }
     }
 
     @Test
@@ -199,49 +178,48 @@ class DiffCommandTest {
                 () -> {},
                 () -> {}));
 
-        int code = watch(Duration.ofSeconds(3), Duration.ofMinutes(5));
+        CommandRun run = watch("3s", "5m").expect(0);
 
-        assertThat(code).isZero();
         assertThat(nanos).isEqualTo(Duration.ofSeconds(7).toNanos());
-        assertThat(err.toString().lines())
+        assertThat(run.err().lines())
                 .containsExactly(
                         "after 0 s: 1 difference in 1 instance: 0 only at the first, 1 only at the second.",
                         "after 2 s: No difference.",
                         "after 3 s: 1 difference in 1 instance: 0 only at the first, 1 only at the second.",
                         "after 4 s: No difference.");
-        assertThat(out.toString()).hasLineCount(3).endsWith("No difference." + System.lineSeparator());
+        assertThat(run.out()).hasLineCount(3).endsWith("No difference." + System.lineSeparator());
     }
 
     @Test
     void a_watch_continues_while_a_registry_restarts() {
         seconds.addAll(List.of(this::theirsIsBusy, () -> theirs.lists(up("ORDERS", "o-1")), () -> {}));
 
-        assertThat(watch(Duration.ofSeconds(2), Duration.ofMinutes(5))).isZero();
+        CommandRun run = watch("2s", "5m").expect(0);
         assertThat(nanos).isEqualTo(Duration.ofSeconds(4).toNanos());
-        assertThat(err.toString()).contains("after 1 s: " + theirs.url() + " cannot answer now (503)");
+        assertThat(run.err()).contains("after 1 s: " + theirs.url() + " cannot answer now (503)");
     }
 
     @Test
     void a_watch_that_times_out_lists_the_differences_and_ends_with_1() {
         theirs.lists(up("STOCK", "s-1"));
 
-        assertThat(watch(Duration.ofSeconds(2), Duration.ofSeconds(5))).isEqualTo(1);
+        CommandRun run = watch("2s", "5s").expect(1);
         assertThat(nanos).isEqualTo(Duration.ofSeconds(5).toNanos());
-        assertThat(out.toString()).contains("STOCK/s-1: only at the second (UP)");
-        assertThat(err.toString()).contains("given up after 5 s: still different");
+        assertThat(run.out()).contains("STOCK/s-1: only at the second (UP)");
+        assertThat(run.err()).contains("given up after 5 s: still different");
     }
 
     @Test
     void a_watch_that_times_out_without_one_registry_ends_with_2() {
         theirsIsBusy();
 
-        assertThat(watch(Duration.ofSeconds(2), Duration.ofSeconds(5))).isEqualTo(2);
-        assertThat(err.toString()).contains("given up after 5 s: " + theirs.url() + " cannot answer now");
+        CommandRun run = watch("2s", "5s").expect(2);
+        assertThat(run.err()).contains("given up after 5 s: " + theirs.url() + " cannot answer now");
     }
 
     @Test
     void a_watch_with_zero_duration_ends_at_the_first_equal_comparison() {
-        assertThat(watch(Duration.ZERO, Duration.ofSeconds(5))).isZero();
+        watch("0s", "5s").expect(0);
         assertThat(nanos).isZero();
     }
 }

@@ -19,7 +19,9 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.Ports;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,8 @@ class ImportCommandTest {
     private static final ListingServer old = new ListingServer();
 
     @AutoClose
-    private final LocalNode node = LocalNode.inRealTime();
+    private final LocalNode node =
+            LocalNode.with().on(new VirtualTime(Instant.ofEpochMilli(now))).start();
 
     @BeforeEach
     void forget() {
@@ -203,7 +206,7 @@ class ImportCommandTest {
 
     @Test
     void a_full_target_is_retried_and_then_reported() {
-        try (LocalNode small = LocalNode.inRealTime("limits.instances=3")) {
+        try (LocalNode small = new LocalNode("limits.instances=3")) {
             old.lists(IntStream.range(0, 50)
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));

@@ -39,6 +39,9 @@ class NodeClientTest {
     @AutoClose("stop")
     private static WireMockServer mock;
 
+    @AutoClose
+    private static final LocalNode empty = new LocalNode();
+
     private static String trusted;
     private static String credentialsFile;
     private static String tlsAddress;
@@ -69,11 +72,8 @@ class NodeClientTest {
     @Test
     void the_next_node_is_asked_if_one_does_not_run_or_is_not_ready() {
         String closed = "http://127.0.0.1:" + Ports.free();
-        try (LocalNode node = new LocalNode()) {
-            CommandRun.of("ls", "--at", closed + ", " + node.url()).expect(0);
-            ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + node.url())
-                    .expect(0);
-        }
+        CommandRun.of("ls", "--at", closed + ", " + empty.url()).expect(0);
+        ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + empty.url()).expect(0);
         CommandRun.of("ls", "--at", closed).expectFailure(2, "cannot connect to " + closed, "does it run");
     }
 
@@ -86,10 +86,8 @@ class NodeClientTest {
 
     @Test
     void a_url_may_lack_its_scheme_and_must_not_have_another_path() {
-        try (LocalNode node = new LocalNode()) {
-            CommandRun.of("ls", "--at", "127.0.0.1:" + node.port()).expect(0);
-            CommandRun.of("ls", "--at", node.url() + "/registry").expectFailure(2, "404: is it", "its URL right?");
-        }
+        CommandRun.of("ls", "--at", "127.0.0.1:" + empty.port()).expect(0);
+        CommandRun.of("ls", "--at", empty.url() + "/registry").expectFailure(2, "404: is it", "its URL right?");
     }
 
     @Test
@@ -135,10 +133,8 @@ class NodeClientTest {
         for (String name : List.of("ROLLCALL_AT", "ROLLCALL_TRUSTED_FILE", "ROLLCALL_CREDENTIALS_FILE")) {
             CommandRun.of(Map.of(name, ","), "ls").expectFailure(2, name);
         }
-        try (LocalNode node = new LocalNode()) {
-            Map<String, String> variables = Map.of("ROLLCALL_AT", node.url(), "ROLLCALL_TRUSTED_FILE", "");
-            CommandRun.of(variables, "ls").expect(0);
-        }
+        CommandRun.of(Map.of("ROLLCALL_AT", empty.url(), "ROLLCALL_TRUSTED_FILE", ""), "ls")
+                .expect(0);
     }
 
     @Test

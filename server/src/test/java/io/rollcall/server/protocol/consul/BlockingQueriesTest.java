@@ -13,7 +13,7 @@ import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,13 +23,10 @@ class BlockingQueriesTest {
     private static final String SHOP = "/v1/health/service/shop";
     private static final Duration MOMENT = Duration.ofMillis(100);
 
+    @AutoClose
     private final LocalNode node = CatalogTest.start("limits.watchers=2", "shutdown.grace=1m");
-    private final InstanceKey shop = node.register(at("SHOP", "a", "10.0.0.1", 8001));
 
-    @AfterEach
-    void stop() {
-        node.close();
-    }
+    private final InstanceKey shop = node.register(at("SHOP", "a", "10.0.0.1", 8001));
 
     private String index(String path) {
         return node.get(path).expect(200).header("X-Consul-Index");
@@ -138,13 +135,13 @@ class BlockingQueriesTest {
         node.pass(Duration.ofSeconds(5));
 
         Eventually.until(() ->
-                node.get("/api/v1/watch?wait=1s", "Accept", "application/json").isGood());
+                node.get("/api/v1/watch?wait=60s", "Accept", "application/json").isGood());
         assertThat(first).isNotDone();
     }
 
     @Test
     void a_drain_counts_readers_of_the_catalog_as_pollers() {
-        String drain = "/api/v1/instances/SHOP/a/drain";
+        String drain = "/api/v1/instances/SHOP/a/drain?wait=60s";
         assertThat(node.post(drain, "").json().path("pollers").asInt(-1)).isZero();
         CompletableFuture<HttpAnswer> names = block("/v1/catalog/services", "");
 

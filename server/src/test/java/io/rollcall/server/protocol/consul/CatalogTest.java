@@ -4,7 +4,6 @@ import static io.rollcall.server.registry.routing.Backends.at;
 import static io.rollcall.server.registry.routing.Backends.in;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
@@ -12,12 +11,11 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.JsonText;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -37,6 +35,7 @@ class CatalogTest {
             at("MY APP", "a", "10.0.0.4", 8004),
             in("dev", at("SHOP", "a", "10.9.0.1", 9001)));
 
+    @AutoClose
     private final LocalNode node = start();
 
     static LocalNode start(String... settings) {
@@ -47,15 +46,6 @@ class CatalogTest {
     @BeforeAll
     void register() {
         INSTANCES.forEach(node::register);
-    }
-
-    @AfterAll
-    void stop() {
-        node.close();
-    }
-
-    private static JsonNode json(String text) {
-        return JsonText.read(text.getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
@@ -74,9 +64,9 @@ class CatalogTest {
     void an_instance_is_a_node_with_a_service_and_a_check() {
         String text = node.get("/v1/health/service/shop?tag=zone-east").text();
 
-        assertThat(json(text.replaceFirst("\"UP [0-9a-f]+\"", "\"UP\"")))
+        assertThat(JsonText.read(text.replaceFirst("\"UP [0-9a-f]+\"", "\"UP\"")))
                 .isEqualTo(
-                        json(
+                        JsonText.read(
                                 """
                 [{"Node": {"Node": "10.0.0.1", "Address": "10.0.0.1", "Datacenter": "dc1"},
                   "Service": {"ID": "a", "Service": "shop", "Address": "10.0.0.1", "Port": 8001,

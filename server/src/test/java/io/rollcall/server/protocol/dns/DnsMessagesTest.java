@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -42,17 +42,14 @@ class DnsMessagesTest {
     /** The header of a query with one question. */
     private static final String HEADER = "000700000001000000000000";
 
+    @AutoClose
     private final DnsNode dns = new DnsNode("dns.allow=loopback, 10.0.0.0/8");
+
     private final Responder udp = dns.server.responder(Transport.UDP);
 
     @BeforeAll
     void register() {
         IntStream.range(0, 1_200).forEach(i -> dns.node.register(numbered("MANY", i)));
-    }
-
-    @AfterAll
-    void stop() {
-        dns.close();
     }
 
     private Message from(String client, byte[] datagram) {

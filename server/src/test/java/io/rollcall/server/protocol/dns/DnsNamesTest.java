@@ -9,7 +9,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -28,6 +28,7 @@ import org.xbill.DNS.Type;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DnsNamesTest {
 
+    @AutoClose
     private final DnsNode dns = new DnsNode("dns.ttl=7s");
 
     @BeforeAll
@@ -53,11 +54,6 @@ class DnsNamesTest {
                         at("MIXED", "b", "10.0.0.6", 5432),
                         in("dev", at("SHOP", "a", "10.9.0.1", 9001)))
                 .forEach(dns.node::register);
-    }
-
-    @AfterAll
-    void stop() {
-        dns.close();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -33,16 +33,13 @@ class DnsSocketsTest {
 
     private final Message small = query("rollcall", Type.SOA);
     private final Message large = query("many.service.rollcall", Type.SRV);
+
+    @AutoClose
     private final DnsNode dns = new DnsNode("dns.connections=2");
 
     @BeforeAll
     void register() {
         IntStream.range(0, 300).forEach(i -> dns.node.register(numbered("MANY", i)));
-    }
-
-    @AfterAll
-    void stop() {
-        dns.close();
     }
 
     private void awaitConnections(int count) {

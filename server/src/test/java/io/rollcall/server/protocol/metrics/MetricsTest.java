@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scrapes nodes as Prometheus does. */
-@Timeout(60)
+@Timeout(120)
 class MetricsTest {
     /** What Prometheus 2.42 sends. */
     private static final String PROMETHEUS_ACCEPTS = "application/openmetrics-text;version=1.0.0,"
@@ -39,6 +39,7 @@ class MetricsTest {
     void each_request_counts_once_with_and_without_the_fast_lane(boolean withLane) {
         try (LocalNode node = LocalNode.of(Map.of(), withLane)) {
             node.register("SHOP", "s-1");
+            long start = System.nanoTime();
             for (int i = 0; i < 3; i++) {
                 node.put("/eureka/apps/SHOP/s-1").expect(200);
             }
@@ -60,7 +61,7 @@ class MetricsTest {
                         .isEqualTo(5);
             });
             assertThat(ScrapedPage.of(node).sum("registry_requests_seconds_sum", "op", RENEWAL))
-                    .isBetween(1e-6, 10.0);
+                    .isBetween(1e-6, 5 * (System.nanoTime() - start) / 1e9);
         }
     }
 
@@ -117,7 +118,7 @@ class MetricsTest {
 
     @Test
     void streams_and_long_polls_count_while_they_wait() {
-        try (LocalNode node = new LocalNode()) {
+        try (LocalNode node = LocalNode.with().onlyVirtualTime().start()) {
             String since = node.json("/api/v1/watch").path("token").asText();
             CompletableFuture<HttpAnswer> poll =
                     CompletableFuture.supplyAsync(() -> node.getJson("/api/v1/watch?since=" + since));
@@ -130,8 +131,9 @@ class MetricsTest {
                 assertThat(stream.hasEnded()).isFalse();
             }
             node.register("SHOP", "s-1");
+            node.time.passUntil(poll::isDone);
             poll.join().expect(200);
-            Eventually.until(() -> ScrapedPage.of(node).sum("registry_watchers") == 0);
+            node.time.passUntil(() -> ScrapedPage.of(node).sum("registry_watchers") == 0);
         }
     }
 

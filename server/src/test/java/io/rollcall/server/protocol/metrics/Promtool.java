@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +16,6 @@ final class Promtool {
         Needs.program("promtool", "apt-get install prometheus");
         List<String> command = new ArrayList<>(List.of("sh", "-c", "exec promtool \"$@\" < \"$0\"", input.toString()));
         command.addAll(List.of(arguments));
-        return TestProcess.run(Duration.ofSeconds(30), command);
+        return TestProcess.run(Eventually.PATIENCE, command);
     }
 }

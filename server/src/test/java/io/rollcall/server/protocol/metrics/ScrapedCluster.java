@@ -1,14 +1,13 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,9 +24,9 @@ final class ScrapedCluster implements AutoCloseable {
 
     private final List<LocalNode> nodes = new ArrayList<>();
 
-    ScrapedCluster(Path folder) throws IOException {
+    ScrapedCluster(Path folder) {
         TestIdentity identity = TestAuthority.create(folder, "authority").issue("nodes");
-        Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
+        Path secret = RollcallProcess.secretFile(folder);
         List<Integer> ports = Ports.free(2 * SIZE);
         String peers = ports.stream()
                 .limit(SIZE)

@@ -89,11 +89,6 @@ public final class ScrapedPage {
         return labels;
     }
 
-    /** Returns the type of each metric by its name. */
-    public Map<String, String> types() {
-        return types;
-    }
-
     public List<Sample> samples() {
         return samples;
     }

@@ -12,17 +12,13 @@ import io.rollcall.server.registry.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** How the instances of gRPC clients follow their connections. */
 class ConnectionLeaseTest {
+    @AutoClose
     private final NacosNode node = new NacosNode("shutdown.grace=10s");
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @Test
     void a_live_connection_keeps_its_instances_and_a_closed_one_loses_them_after_the_time_to_reconnect() {

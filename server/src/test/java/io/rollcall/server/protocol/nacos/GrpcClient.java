@@ -2,16 +2,13 @@ package io.rollcall.server.protocol.nacos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.server.protocol.nacos.grpc.Payload;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A light Nacos client with one connection. It does nothing by itself, not even acknowledge a push. */
 final class GrpcClient implements AutoCloseable {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int PATIENCE_SECONDS = 60;
 
     /** Completes when the node has ended the stream or the connection; with the reason, or with the empty text. */
     final CompletableFuture<String> ended = new CompletableFuture<>();
@@ -96,8 +91,9 @@ final class GrpcClient implements AutoCloseable {
     }
 
     JsonNode ask(byte[] message) {
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        return parse(Payload.decode(ClientCalls.blockingUnaryCall(channel, Payload.REQUEST, options, message)));
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return JsonText.read(Payload.decode(ClientCalls.blockingUnaryCall(channel, Payload.REQUEST, options, message))
+                .body());
     }
 
     /** Sends a request about a service, which may have the form {@code GROUP@@name}. */
@@ -140,13 +136,10 @@ final class GrpcClient implements AutoCloseable {
 
     /** Waits for the next request of the node. */
     JsonNode next(String type) {
-        await().atMost(Duration.ofSeconds(PATIENCE_SECONDS))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(2))
-                .until(() -> !received.isEmpty());
+        NacosNode.eventually(() -> !received.isEmpty());
         Payload next = received.remove();
         assertThat(next.type()).isEqualTo(type);
-        return parse(next);
+        return JsonText.read(next.body());
     }
 
     /** Waits for a push, acknowledges it, and returns its service. */
@@ -185,14 +178,6 @@ final class GrpcClient implements AutoCloseable {
         return service.path("hosts").findValues("port").stream()
                 .map(JsonNode::asInt)
                 .toList();
-    }
-
-    private static JsonNode parse(Payload payload) {
-        try {
-            return JSON.readTree(payload.body());
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
     }
 
     @Override

@@ -14,21 +14,17 @@ import io.rollcall.client.model.Port;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests of gRPC clients, and what Eureka clients see of them. The tests share a node, and no service. */
 class GrpcNamingTest {
+    @AutoClose
     private static final NacosNode NODE = new NacosNode("limits.document-kib=4", "limits.batch-kib=16");
 
     private final GrpcClient client = NODE.connect();
-
-    @AfterAll
-    static void stop() {
-        NODE.close();
-    }
 
     private static JsonNode eurekaView(String path) {
         return NODE.local.getJson("/eureka/" + path).expect(200).json();

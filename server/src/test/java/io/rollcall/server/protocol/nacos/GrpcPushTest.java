@@ -12,13 +12,15 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.HttpAnswer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Pushes on the stream of a connection. The tests share a node, and no service. */
 class GrpcPushTest {
+    @AutoClose
     private static final NacosNode NODE = new NacosNode("limits.watcher-lag=20s");
+
     private static final String PUSH = "NotifySubscriberRequest";
 
     private final GrpcClient client = NODE.connect();
@@ -28,11 +30,6 @@ class GrpcPushTest {
         NODE.closeClients();
         NacosNode.eventually(() -> NODE.gauge("registry_nacos_subscriptions") == 0);
         assertThat(NODE.local.budget.used(Share.UNREAD_FRAMES)).isZero();
-    }
-
-    @AfterAll
-    static void stop() {
-        NODE.close();
     }
 
     private static InstanceKey registerByEureka(String app, int port) {

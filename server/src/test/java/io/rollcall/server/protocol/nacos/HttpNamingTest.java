@@ -20,21 +20,18 @@ import java.net.URLEncoder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The naming API v1 and its pushes by UDP. The tests share a node, and no service. */
 class HttpNamingTest {
+    @AutoClose
     private static final NacosNode NODE =
             new NacosNode("limits.document-kib=16", "limits.watchers=1", "self-preservation.enabled=false");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
-    @AfterAll
-    static void stop() {
-        NODE.close();
-    }
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static String at(String service, int port) {
         return "?serviceName=DEFAULT_GROUP@@" + service + "&ip=10.0.0.1&port=" + port;

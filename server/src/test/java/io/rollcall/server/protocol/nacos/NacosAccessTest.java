@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 class NacosAccessTest {
 
     private static AccessList access;
+
+    @AutoClose
     private static NacosNode node;
+
     private static String clusterSecret;
 
     @BeforeAll
@@ -35,11 +38,6 @@ class NacosAccessTest {
                 .add("leaver", "register=*");
         clusterSecret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
         node = new NacosNode("access.file=" + access.path(), clusterSecret);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
     }
 
     private static HttpAnswer login(HttpTarget at, String name, String password) {

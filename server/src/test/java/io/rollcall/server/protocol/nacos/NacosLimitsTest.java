@@ -16,14 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits and the heap budget of a node, for Nacos clients. The tests share a node. */
 class NacosLimitsTest {
+    @AutoClose
     private static final NacosNode NODE =
             new NacosNode(16L << 20, "limits.connections=40", "limits.watchers=2", "limits.instances=2");
 
@@ -36,11 +37,6 @@ class NacosLimitsTest {
         NacosNode.eventually(
                 () -> Stream.of(Share.CONNECTIONS, Share.REQUEST_BODIES, Share.UNREAD_ANSWERS, Share.UNREAD_FRAMES)
                         .allMatch(share -> budget.used(share) == 0));
-    }
-
-    @AfterAll
-    static void stop() {
-        NODE.close();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     static void eventually(Callable<Boolean> condition) {
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(Eventually.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(condition);

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,25 +149,31 @@ class OverviewTest {
         assertThat(told.path("node").asText()).isEqualTo("steered");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"/api", "/api/", "/api/v1", "/api/v1/nothing", "/api/v2/applications", "/api/v1/version/x"})
-    void an_unknown_path_is_answered_404_with_a_problem(String path) {
-        node.get(path).expectProblem(404);
-    }
+    /** These requests change nothing, so they share a node. */
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class Refused {
+        @ParameterizedTest
+        @ValueSource(
+                strings = {"/api", "/api/", "/api/v1", "/api/v1/nothing", "/api/v2/applications", "/api/v1/version/x"})
+        void an_unknown_path_is_answered_404_with_a_problem(String path) {
+            node.get(path).expectProblem(404);
+        }
 
-    @ParameterizedTest
-    @CsvSource({
-        "POST,/api/v1/applications,GET",
-        "PUT,/api/v1/version,GET",
-        "GET,/api/v1/renewals,POST",
-        "POST,/api/v1/protection,DELETE",
-        "DELETE,/health/live,GET",
-        "POST,/,GET",
-        "PUT,/openapi.json,GET"
-    })
-    void a_wrong_method_is_answered_405_with_the_allowed_ones(String method, String path, String right) {
-        HttpAnswer answer = node.send(method, path, "").expectProblem(405);
+        @ParameterizedTest
+        @CsvSource({
+            "POST,/api/v1/applications,GET",
+            "PUT,/api/v1/version,GET",
+            "GET,/api/v1/renewals,POST",
+            "POST,/api/v1/protection,DELETE",
+            "DELETE,/health/live,GET",
+            "POST,/,GET",
+            "PUT,/openapi.json,GET"
+        })
+        void a_wrong_method_is_answered_405_with_the_allowed_ones(String method, String path, String right) {
+            HttpAnswer answer = node.send(method, path, "").expectProblem(405);
 
-        assertThat(answer.header("Allow")).contains(right);
+            assertThat(answer.header("Allow")).contains(right);
+        }
     }
 }

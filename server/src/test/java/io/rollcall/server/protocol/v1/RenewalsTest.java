@@ -14,11 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The tests share a node, and each registers the instances that it needs anew. */
 class RenewalsTest {
     private static final String PATH = "/api/v1/renewals";
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private static final LocalNode node = new LocalNode();
 
     private long secondsSinceRenewal(InstanceKey key) {
         return node.replica.leases().sinceRenewal(node.held(key).lease()).toSeconds();

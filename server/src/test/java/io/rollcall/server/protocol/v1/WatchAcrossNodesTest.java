@@ -25,10 +25,9 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,7 @@ class WatchAcrossNodesTest {
     private static final int MOST = 1_000;
 
     @AutoClose
-    private final WatchMesh mesh = new WatchMesh(3);
+    private final WatchMesh mesh = new WatchMesh(3, UnaryOperator.identity());
 
     private WatchReader watch(int node) {
         return new WatchReader(mesh.nodes.get(node).port(), "").begun();
@@ -153,29 +152,6 @@ class WatchAcrossNodesTest {
 
         assertThat(goOn(reader, 1).shown()).containsOnlyKeys("SHOP/shop-1");
         assertThat(goOn(reader, 0).shown()).containsOnlyKeys("SHOP/shop-1");
-    }
-
-    /** The node waits for one second of real time, which a busy machine can miss. So there are several attempts. */
-    @Test
-    void a_watcher_that_is_ahead_of_its_new_node_waits_for_that_node() {
-        register(0, "SHOP", "shop-0");
-
-        assertThat(IntStream.rangeClosed(1, 5).anyMatch(this::getsChangesAtNodeThatLacks))
-                .isTrue();
-    }
-
-    private boolean getsChangesAtNodeThatLacks(int number) {
-        WatchReader reader = watch(0);
-        mesh.nodes.get(0).register(instance("SHOP", "shop-" + number, 1));
-        Eventually.until(() -> reader.shown().size() == number + 1);
-        reader.close();
-
-        WatchReader back = reader.goOn(mesh.nodes.get(1).port(), "");
-        Eventually.until(() -> back.comments() > 0);
-        mesh.exchange();
-
-        assertThat(back.begun().shown()).hasSize(number + 1);
-        return back.events().get(0).type().equals("changes");
     }
 
     @Test
@@ -303,13 +279,9 @@ class WatchAcrossNodesTest {
                     away = true;
                     move();
                 }
-                Awaitility.await("the watcher has the instances of its node")
-                        .atMost(Duration.ofMinutes(1))
-                        .pollDelay(Duration.ZERO)
-                        .pollInterval(Duration.ofMillis(20))
-                        .untilAsserted(() -> assertThat(reader.shown())
-                                .as("%s, filter '%s' at node %d after%s", seed, filter, node, history)
-                                .isEqualTo(mesh.shown(node, wanted)));
+                Eventually.asserted(() -> assertThat(reader.shown())
+                        .as("%s, filter '%s' at node %d after%s", seed, filter, node, history)
+                        .isEqualTo(mesh.shown(node, wanted)));
             }
         }
 

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes with real sockets. The test replicates between them, breaks links, advances the clock and restarts nodes. */
@@ -35,9 +36,11 @@ final class WatchMesh implements AutoCloseable {
     final MemoryStore store = new MemoryStore("mesh", time);
     private final List<ConcurrentLinkedQueue<RecordWriter.OwnWrite>> written = new ArrayList<>();
     private final Set<Integer> cut = new HashSet<>();
+    private final UnaryOperator<LocalNode.Setup> setup;
     private Runnable eachSecond = () -> {};
 
-    WatchMesh(int count) {
+    WatchMesh(int count, UnaryOperator<LocalNode.Setup> setup) {
+        this.setup = setup;
         for (int i = 0; i < count; i++) {
             written.add(new ConcurrentLinkedQueue<>());
             nodes.add(made(i));
@@ -46,7 +49,7 @@ final class WatchMesh implements AutoCloseable {
     }
 
     private LocalNode made(int index) {
-        LocalNode node = LocalNode.with("name=n" + index)
+        LocalNode node = setup.apply(LocalNode.with("name=n" + index))
                 .on(time)
                 .store(store)
                 .peers(new HandMadePeers((told, whenAll) -> whenAll.accept(watching(index, told))))

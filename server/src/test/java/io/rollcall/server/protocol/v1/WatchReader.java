@@ -1,5 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
@@ -169,14 +171,14 @@ public final class WatchReader implements AutoCloseable {
 
     void awaitChanges(String... words) {
         Eventually.until("changes", () -> changes().size() >= words.length);
-        org.assertj.core.api.Assertions.assertThat(changes()).containsExactly(words);
+        assertThat(changes()).containsExactly(words);
     }
 
     @Override
     public void close() {
         try {
             connection.close();
-            thread.join(5_000);
+            thread.join();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         } catch (InterruptedException interrupted) {

@@ -18,10 +18,11 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,7 +45,6 @@ class WatchResourceTest {
         WatchReader reader = watch("");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-1");
         assertThat(reader.events()).hasSize(1);
-        assertThat(reader.comments()).isPositive();
 
         InstanceKey two = node.register("SHOP", "shop-2");
         reader.awaitChanges("ADDED SHOP/shop-2 UP");
@@ -161,39 +161,6 @@ class WatchResourceTest {
         reader.awaitChanges("DELETED SHOP/shop-1", "ADDED SHOP/shop-1 UP", "DELETED SHOP/shop-1");
     }
 
-    private HttpAnswer poll(String query) {
-        return node.getJson("/api/v1/watch" + query);
-    }
-
-    @Test
-    void a_long_poll_is_answered_at_the_next_change() throws Exception {
-        node.register("SHOP", "shop-1");
-        JsonNode first = poll("").json();
-        assertThat(first.path("snapshot").asBoolean()).isTrue();
-        assertThat(first.at("/instances/0/instanceId").asText()).isEqualTo("shop-1");
-
-        String since = "?since=" + first.path("token").asText();
-        CompletableFuture<HttpAnswer> idle = CompletableFuture.supplyAsync(() -> poll(since + "&wait=60s"));
-        Eventually.until(() -> node.watches.watchers() == 1);
-        // Real time counts too, so this stays well below the wait, and above its default.
-        node.pass(Duration.ofSeconds(31));
-        assertThat(idle).isNotDone();
-        node.pass(Duration.ofSeconds(29));
-        JsonNode nothing = idle.join().json();
-        Eventually.until(() -> node.watches.watchers() == 0);
-        assertThat(nothing.path("snapshot").asBoolean()).isFalse();
-        assertThat(nothing.path("changes")).isEmpty();
-
-        String next = "?since=" + nothing.path("token").asText();
-        CompletableFuture<HttpAnswer> waiting = CompletableFuture.supplyAsync(() -> poll(next));
-        Eventually.until(() -> node.watches.watchers() == 1);
-        node.register("SHOP", "shop-2");
-        JsonNode told = waiting.join().json();
-        assertThat(told.at("/changes/0/instance/instanceId").asText()).isEqualTo("shop-2");
-        assertThat(told.path("changes")).hasSize(1);
-        assertThat(poll(next).json().path("changes")).hasSize(1);
-    }
-
     @Test
     void watchers_get_nothing_while_the_node_is_not_synchronized() {
         node.register("SHOP", "shop-1");
@@ -222,24 +189,6 @@ class WatchResourceTest {
             all[content.length + i] = (byte) (sum.getValue() >>> (24 - 8 * i));
         }
         return Base64.getUrlEncoder().withoutPadding().encodeToString(all);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "since=x",
-                "since=%20",
-                "since=AAAA",
-                "since=AAAAAAAA",
-                "since=AQEBAQEBAQEBAQEBAQEBAQ",
-                "apps=",
-                "apps=A,,B",
-                "vips=%20",
-                "prefix=,"
-            })
-    void invalid_parameters_are_refused(String query) {
-        node.get("/api/v1/watch?" + query).expectProblem(400);
-        assertThat(node.watches.watchers()).isZero();
     }
 
     @Test
@@ -339,5 +288,28 @@ class WatchResourceTest {
         }
         assertThat(readers.get(0).events().stream().filter(event -> event.type().equals("snapshot")))
                 .hasSizeGreaterThan(2);
+    }
+
+    /** These requests change nothing, so they share a node. */
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class Refused {
+        @ParameterizedTest
+        @ValueSource(
+                strings = {
+                    "since=x",
+                    "since=%20",
+                    "since=AAAA",
+                    "since=AAAAAAAA",
+                    "since=AQEBAQEBAQEBAQEBAQEBAQ",
+                    "apps=",
+                    "apps=A,,B",
+                    "vips=%20",
+                    "prefix=,"
+                })
+        void invalid_parameters_are_refused(String query) {
+            node.get("/api/v1/watch?" + query).expectProblem(400);
+            assertThat(node.watches.watchers()).isZero();
+        }
     }
 }

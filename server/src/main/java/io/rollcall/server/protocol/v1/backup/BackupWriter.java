@@ -1,12 +1,11 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import java.security.DigestOutputStream;
 import io.rollcall.client.wire.Json;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.MessageDigest;
+import java.security.DigestOutputStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -19,32 +18,32 @@ public final class BackupWriter {
     /** Writes the file, one entry at a time, and closes the stream. */
     public static void write(StoreCopy copy, Instant savedAt, OutputStream file) throws IOException {
         try (var out = new DigestOutputStream(new GZIPOutputStream(file, 1 << 16), BackupReader.newDigest())) {
- writeLine(out, json -> {
- json.writeStartObject();
- json.writeNumberField(BackupReader.FORMAT_FIELD, BackupReader.FORMAT);
- json.writeNumberField("entries", copy.entries().size());
- json.writeNumberField("seq", copy.seq());
- json.writeStringField("saved", savedAt.toString());
- json.writeEndObject();
- });
- // Sorted, so that two backups can be compared with diff.
- List<PersistentEntry> sorted = copy.entries().stream()
- .sorted(Comparator.comparing(PersistentEntry::key))
- .toList();
- for (PersistentEntry entry : sorted) {
- writeLine(out, BackupEntry.of(entry)::write);
- }
- String sum = BackupReader.hex(out.getMessageDigest());
- writeLine(out, json -> {
- json.writeStartObject();
- json.writeStringField(BackupReader.SUM_FIELD, sum);
- json.writeEndObject();
- });
- }
- }
+            writeLine(out, json -> {
+                json.writeStartObject();
+                json.writeNumberField(BackupReader.FORMAT_FIELD, BackupReader.FORMAT);
+                json.writeNumberField("entries", copy.entries().size());
+                json.writeNumberField("seq", copy.seq());
+                json.writeStringField("saved", savedAt.toString());
+                json.writeEndObject();
+            });
+            // Sorted, so that two backups can be compared with diff.
+            List<PersistentEntry> sorted = copy.entries().stream()
+                    .sorted(Comparator.comparing(PersistentEntry::key))
+                    .toList();
+            for (PersistentEntry entry : sorted) {
+                writeLine(out, BackupEntry.of(entry)::write);
+            }
+            String sum = BackupReader.hex(out.getMessageDigest());
+            writeLine(out, json -> {
+                json.writeStartObject();
+                json.writeStringField(BackupReader.SUM_FIELD, sum);
+                json.writeEndObject();
+            });
+        }
+    }
 
- private static void writeLine(OutputStream out, Json.Writing content) throws IOException {
- out.write(Json.write(content));
- out.write('\n');
- }
+    private static void writeLine(OutputStream out, Json.Writing content) throws IOException {
+        out.write(Json.write(content));
+        out.write('\n');
+    }
 }

@@ -21,7 +21,7 @@ class PageTest {
     private static final Pattern REFERENCE = Pattern.compile("(?:from ?|src=|href=)\"([\\w./]+\\.(?:js|css|svg))\"");
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private static final LocalNode node = new LocalNode();
 
     /** Returns the page and all files that it refers to, by path. */
     private Map<String, HttpAnswer> files() {
