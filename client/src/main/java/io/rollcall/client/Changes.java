@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
@@ -164,7 +163,7 @@ final class Changes implements Flow.Publisher<RegistryChange> {
             try {
                 call.run();
             } catch (RuntimeException failure) {
-                events.count(ClientEvent.FAILED_LISTENER);
+                events.failedListeners.increment();
                 log.error("a subscriber to changes failed and was cancelled", failure);
                 cancel();
             }

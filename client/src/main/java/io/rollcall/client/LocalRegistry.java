@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * server, or by polling while no watch is live. Look-ups are thread-safe, everything else is confined to the loop.
  */
 final class LocalRegistry {
-    private final RegistryCache cache;
-    private final Listeners listeners;
-    private final Changes changes;
-    private final Poller poller;
-    private final @Nullable RegistryWatcher watcher;
+    final Listeners listeners;
+final Changes changes;
+final RegistryWatcher watcher;
+private final boolean watches;
+private final RegistryCache cache;
+private final Poller poller;
     private final @Nullable PeriodicSnapshot snapshots;
 
     LocalRegistry(
@@ -46,9 +47,8 @@ final class LocalRegistry {
                     changes.changed(before, after);
                 });
         poller = new Poller(cache, failover, settings, environment, events);
-        watcher = lookUp.enabled() && lookUp.watch()
-                ? new RegistryWatcher(cache, servers, poller, settings.calls(), environment, events)
-                : null;
+        watcher = new RegistryWatcher(cache, servers, poller, settings.calls(), environment, events);
+watches = lookUp.watch();
         Path file = lookUp.snapshot();
         snapshots = file == null
                 ? null
@@ -64,55 +64,26 @@ final class LocalRegistry {
 
     /** Starts to read from servers. Completes when the registry is known, from disk or from a server. */
     CompletableFuture<Void> start() {
-        if (watcher == null) {
-            poller.resume();
-        } else {
-            watcher.start();
-        }
+        if (watches) { watcher.start(); } else { poller.resume(); }
         if (snapshots != null) {
             snapshots.start();
         }
         return cache.loaded();
     }
 
-    void serverAnswers(ServerAddress server) {
-        if (watcher != null) {
-            watcher.serverAnswers(server);
-        }
-    }
-
-    void serversChanged() {
-        if (watcher != null) {
-            watcher.serversChanged();
-        }
-    }
-
     RegistryCache.Known known() {
         return cache.known();
     }
 
-    boolean isWatching() {
-        return watcher != null && watcher.isLive();
-    }
-
-    Subscription listen(String application, Consumer<List<Instance>> listener) {
-        return listeners.add(application, listener);
-    }
-
-    Flow.Publisher<RegistryChange> changes() {
-        return changes;
-    }
 
     /** Polls now, unless a watch has sent everything anyway. */
     CompletableFuture<Void> refresh() {
-        return isWatching() ? CompletableFuture.completedFuture(null) : poller.refresh();
+        return watcher.isLive() ? CompletableFuture.completedFuture(null) : poller.refresh();
     }
 
     /** Completes when the snapshot is written, or writing has failed. */
     CompletableFuture<Void> stop() {
-        if (watcher != null) {
-            watcher.stop();
-        }
+        watcher.stop();
         changes.close();
         poller.stop();
         return snapshots == null ? CompletableFuture.completedFuture(null) : snapshots.stop();

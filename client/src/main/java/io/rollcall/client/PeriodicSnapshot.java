@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.loop.Loop;
@@ -85,7 +84,7 @@ final class PeriodicSnapshot {
             disk.write(new DiskSnapshot.Saved(directory.asApplications(), savedAt));
             return true;
         } catch (IOException | RuntimeException failure) {
-            events.count(ClientEvent.FAILED_SNAPSHOT);
+            events.failedSnapshots.increment();
             log.warn("could not write the snapshot, keeping the previous one: {}", failure.toString());
             return false;
         }

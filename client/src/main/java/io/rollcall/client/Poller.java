@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
@@ -153,7 +152,7 @@ final class Poller {
     private void failed(CompletableFuture<Void> current, RegistryReply reply) {
         failuresInARow++;
         Duration wait = Delays.after(retry, failuresInARow, random);
-        events.count(ClientEvent.FAILED_REFRESH);
+        events.failedRefreshes.increment();
         // A list is not logged, because it may contain the whole registry.
         String reason = "the list is too short to be accepted yet";
         if (!(reply instanceof RegistryReply.Listed)) {

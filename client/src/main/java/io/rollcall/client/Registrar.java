@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
@@ -169,7 +168,7 @@ final class Registrar {
         failover.send(new RegistryRequest.Register(attempt.instance()), reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
-                events.count(ClientEvent.REGISTRATION);
+                events.registrations.increment();
                 log.info("registered {} as {}", key, attempt.instance().status());
                 registration.accepted(attempt);
                 succeeded(sentAt);
@@ -189,7 +188,7 @@ final class Registrar {
         failover.send(new RegistryRequest.Renew(key, instance.status(), instance.lastDirtyTimestamp()), reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
-                events.count(ClientEvent.RENEWAL);
+                events.renewals.increment();
                 succeeded(sentAt);
             } else if (reply instanceof RegistryReply.Unknown) {
                 registerAgain("the server does not know it", 0);
@@ -203,7 +202,7 @@ final class Registrar {
 
     private void registerAgain(String why, long newestVersion) {
         log.info("registering {} again: {}", key, why);
-        events.count(ClientEvent.LOST_LEASE);
+        events.lostLeases.increment();
         registration.lost(newestVersion);
         step();
     }

@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.RecentPeak;
@@ -107,7 +106,7 @@ final class RegistryCache {
             merge(directory);
             return false;
         }
-        events.count(ClientEvent.FULL_FETCH);
+        events.fullFetches.increment();
         accept(directory, nowNanos);
         return true;
     }
@@ -117,13 +116,13 @@ final class RegistryCache {
         Directory next = known.directory.with(delta);
         if (!next.appsHashCode().equals(delta.appsHashCode())) {
             log.debug("delta leads to {}, the server has {}", next.appsHashCode(), delta.appsHashCode());
-            events.count(ClientEvent.HASH_MISMATCH);
+            events.hashMismatches.increment();
             return false;
         }
         if (doubtSinceNanos != null || isDoubtfulChange(next.size(), nowNanos)) {
             return false;
         }
-        events.count(ClientEvent.DELTA);
+        events.deltas.increment();
         accept(next, nowNanos);
         return true;
     }
@@ -168,7 +167,7 @@ final class RegistryCache {
 
     /** Adds the listed instances, and keeps those that the list leaves out. */
     private void merge(Directory doubtful) {
-        events.count(ClientEvent.DISTRUSTED_ANSWER);
+        events.distrustedAnswers.increment();
         swap(known.unconfirmed(doubtful.keeping(known.directory)));
     }
 

@@ -67,7 +67,7 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     private void serverAnswers(ServerAddress server) {
-        registry.serverAnswers(server);
+        registry.watcher.serverAnswers(server);
     }
 
     /**
@@ -115,7 +115,7 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Whether a server pushes each change to this client. If not, the client polls. */
     public boolean isWatching() {
-        return registry.isWatching();
+        return registry.watcher.isLive();
     }
 
     /** Same as {@link Directory#application(String)} of the current directory. */
@@ -164,7 +164,7 @@ public final class RegistryClient implements AutoCloseable {
      * @param listener receives an immutable list; its exceptions are logged
      */
     public Subscription listen(String application, Consumer<List<Instance>> listener) {
-        return registry.listen(application, listener);
+        return registry.listeners.add(application, listener);
     }
 
     /**
@@ -174,7 +174,7 @@ public final class RegistryClient implements AutoCloseable {
      * that throws receives nothing more. {@link #close} completes all subscriptions.
      */
     public Flow.Publisher<RegistryChange> changes() {
-        return registry.changes();
+        return registry.changes;
     }
 
     // The own instance
@@ -400,7 +400,7 @@ public final class RegistryClient implements AutoCloseable {
         List<ServerAddress> checked = ClientSettings.checked(others, settings.namespace());
         environment.loop().execute(() -> {
             servers.replace(checked);
-            registry.serversChanged();
+            registry.watcher.serversChanged();
             own.serversChanged();
         });
     }

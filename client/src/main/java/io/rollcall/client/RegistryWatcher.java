@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.OpenWatch;
@@ -47,7 +46,9 @@ final class RegistryWatcher {
     private volatile boolean live;
 
     private boolean everLive;
-    private boolean stopped;
+    /** False before {@link #start} and after {@link #stop}. */
+private boolean running;
+
     private Loop.Timer reconnectTimer = () -> {};
     private Loop.Timer pollingTimer = () -> {};
     private Loop.Timer preferenceTimer = () -> {};
@@ -69,12 +70,13 @@ final class RegistryWatcher {
     }
 
     void start() {
+running = true;
         resumePollingLater();
         connect();
     }
 
     void stop() {
-        stopped = true;
+        running = false;
         live = false;
         disconnect();
         reconnectTimer.cancel();
@@ -88,14 +90,14 @@ final class RegistryWatcher {
 
     /** Called when a server answers again: it may have been replaced by one that supports watches. */
     void serverAnswers(ServerAddress server) {
-        if (!stopped && servers.mayHaveChanged(server, loop.nanos()) && connection == null) {
+        if (running && servers.mayHaveChanged(server, loop.nanos()) && connection == null) {
             connect();
         }
     }
 
     /** Moves the watch to the best of the new servers. They may be another cluster, so it begins with a snapshot. */
     void serversChanged() {
-        if (stopped) {
+        if (!running) {
             return;
         }
         applyLastChanges();
@@ -113,7 +115,7 @@ final class RegistryWatcher {
 
     private void connect() {
         reconnectTimer.cancel();
-        if (stopped) {
+        if (!running) {
             return;
         }
         long now = loop.nanos();
@@ -132,15 +134,15 @@ final class RegistryWatcher {
 
     private void handle(OpenWatch from, WatchSignal signal) {
         if (signal instanceof WatchSignal.Opened) {
-            events.count(ClientEvent.WATCH);
+            events.watches.increment();
             if (state.isKnown()) {
-                events.count(ClientEvent.RESUMED_WATCH);
+                events.resumedWatches.increment();
             }
             pollingTimer.cancel();
             schedulePreferenceCheck();
         } else if (signal instanceof WatchSignal.Snapshot part) {
             if (state.add(part, live, loop.nanos())) {
-                events.count(ClientEvent.WATCHED_SNAPSHOT);
+                events.watchedSnapshots.increment();
                 goLive(from);
             }
         } else if (signal instanceof WatchSignal.Changes changes) {
@@ -152,7 +154,7 @@ final class RegistryWatcher {
         } else if (signal instanceof WatchSignal.Refused refused) {
             refused(from, refused);
         } else if (signal instanceof WatchSignal.Unreadable unreadable) {
-            events.count(ClientEvent.UNREADABLE_ANSWER);
+            events.unreadableAnswers.increment();
             // A new stream with the same token might contain the same invalid data.
             applyLastChanges();
             state.discard();
@@ -167,7 +169,7 @@ final class RegistryWatcher {
             failed(from, "the server sent changes without a snapshot", Duration.ZERO);
             return;
         }
-        events.count(ClientEvent.WATCHED_CHANGES);
+        events.watchedChanges.increment();
         if (!state.hasPending()) {
             // Runs after all queued signals, so changes in quick succession create only one new directory.
             loop.execute(() -> {

@@ -1,5 +1,6 @@
 package io.rollcall.spring;
 
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;

@@ -1,20 +1,15 @@
 package io.rollcall.spring;
 
+import io.rollcall.spring.balancing.InstanceLists;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /** Look-ups for Spring. They read memory, also while no server answers. */
-final class RollcallDiscoveryClient implements DiscoveryClient {
+record RollcallDiscoveryClient(InstanceLists lists, int order) implements DiscoveryClient {
     static final String DESCRIPTION = "Rollcall";
 
-    private final InstanceLists lists;
-    private final int order;
 
-    RollcallDiscoveryClient(InstanceLists lists, int order) {
-        this.lists = lists;
-        this.order = order;
-    }
 
     @Override
     public String description() {

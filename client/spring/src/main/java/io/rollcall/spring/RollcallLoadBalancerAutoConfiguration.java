@@ -1,5 +1,6 @@
 package io.rollcall.spring;
 
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.spring.balancing.Balancing;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

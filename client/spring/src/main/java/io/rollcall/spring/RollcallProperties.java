@@ -78,43 +78,8 @@ public record RollcallProperties(
                 true,
                 true,
                 Duration.ofSeconds(3),
-                Duration.ofSeconds(8));
-    }
-
-    /** Creates properties without a namespace. */
-    public RollcallProperties(
-            boolean enabled,
-            List<String> servers,
-            @Nullable Path trustedFile,
-            @Nullable String zone,
-            int order,
-            Duration refreshInterval,
-            Duration startTimeout,
-            Duration distrust,
-            Own instance,
-            Stop stop,
-            Map<String, List<String>> serversByZone,
-            boolean lookUp,
-            boolean onlyUp,
-            Duration connectTimeout,
-            Duration requestTimeout) {
-        this(
-                enabled,
-                servers,
-                trustedFile,
-                zone,
-                order,
-                refreshInterval,
-                startTimeout,
-                distrust,
-                instance,
-                stop,
-                serversByZone,
-                lookUp,
-                onlyUp,
-                connectTimeout,
-                requestTimeout,
-                null);
+                Duration.ofSeconds(8),
+null);
     }
 
     /**

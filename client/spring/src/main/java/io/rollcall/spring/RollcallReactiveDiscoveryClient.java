@@ -1,20 +1,13 @@
 package io.rollcall.spring;
 
+import io.rollcall.spring.balancing.InstanceLists;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Same as {@link RollcallDiscoveryClient}. Spring asks only this one if WebClient is on the class path. */
-final class RollcallReactiveDiscoveryClient implements ReactiveDiscoveryClient {
-    private final InstanceLists lists;
-    private final int order;
-
-    RollcallReactiveDiscoveryClient(InstanceLists lists, int order) {
-        this.lists = lists;
-        this.order = order;
-    }
-
+record RollcallReactiveDiscoveryClient(InstanceLists lists, int order) implements ReactiveDiscoveryClient {
     @Override
     public String description() {
         return RollcallDiscoveryClient.DESCRIPTION;

@@ -1,38 +1,44 @@
 package io.rollcall.client.internal;
 
 import io.rollcall.client.ClientCounts;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the events of a client. Thread-safe. */
-@SuppressWarnings("EnumOrdinal") // an array index that never leaves this class
+/** The counters behind {@link ClientCounts}, which describes each of them. Thread-safe. */
 public final class EventCounter {
-    private final AtomicLongArray counts = new AtomicLongArray(ClientEvent.values().length);
-
-    public void count(ClientEvent event) {
-        counts.incrementAndGet(event.ordinal());
-    }
-
-    private long of(ClientEvent event) {
-        return counts.get(event.ordinal());
-    }
+    public final LongAdder registrations = new LongAdder();
+    public final LongAdder renewals = new LongAdder();
+    public final LongAdder lostLeases = new LongAdder();
+    public final LongAdder failovers = new LongAdder();
+    public final LongAdder fullFetches = new LongAdder();
+    public final LongAdder deltas = new LongAdder();
+    public final LongAdder hashMismatches = new LongAdder();
+    public final LongAdder unreadableAnswers = new LongAdder();
+    public final LongAdder distrustedAnswers = new LongAdder();
+    public final LongAdder watches = new LongAdder();
+    public final LongAdder resumedWatches = new LongAdder();
+    public final LongAdder watchedSnapshots = new LongAdder();
+    public final LongAdder watchedChanges = new LongAdder();
+    public final LongAdder failedRefreshes = new LongAdder();
+    public final LongAdder failedSnapshots = new LongAdder();
+    public final LongAdder failedListeners = new LongAdder();
 
     public ClientCounts counts() {
         return new ClientCounts(
-                of(ClientEvent.REGISTRATION),
-                of(ClientEvent.RENEWAL),
-                of(ClientEvent.LOST_LEASE),
-                of(ClientEvent.FAILOVER),
-                of(ClientEvent.FULL_FETCH),
-                of(ClientEvent.DELTA),
-                of(ClientEvent.HASH_MISMATCH),
-                of(ClientEvent.UNREADABLE_ANSWER),
-                of(ClientEvent.DISTRUSTED_ANSWER),
-                of(ClientEvent.WATCH),
-                of(ClientEvent.RESUMED_WATCH),
-                of(ClientEvent.WATCHED_SNAPSHOT),
-                of(ClientEvent.WATCHED_CHANGES),
-                of(ClientEvent.FAILED_REFRESH),
-                of(ClientEvent.FAILED_SNAPSHOT),
-                of(ClientEvent.FAILED_LISTENER));
+                registrations.sum(),
+                renewals.sum(),
+                lostLeases.sum(),
+                failovers.sum(),
+                fullFetches.sum(),
+                deltas.sum(),
+                hashMismatches.sum(),
+                unreadableAnswers.sum(),
+                distrustedAnswers.sum(),
+                watches.sum(),
+                resumedWatches.sum(),
+                watchedSnapshots.sum(),
+                watchedChanges.sum(),
+                failedRefreshes.sum(),
+                failedSnapshots.sum(),
+                failedListeners.sum());
     }
 }

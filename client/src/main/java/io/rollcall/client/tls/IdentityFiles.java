@@ -29,7 +29,8 @@ public final class IdentityFiles {
 
     private IdentityFiles(Path key, Path certificates) throws UnusableFileException {
         this.files = new ReloadedFiles<>(List.of(key, certificates), (before, read) -> {
-            int number = before == null ? 0 : before.number + 1;
+            // With a new alias, a running handshake still gets the key that it began with.
+int number = before == null ? 0 : before.number + 1;
             KeyAndChain identity = KeyAndChain.of(
                     "identity-" + number, read.get(0).privateKey(), read.get(1).certificates(), key, certificates);
             Optional<String> invalid = identity.invalidity();
@@ -73,22 +74,16 @@ public final class IdentityFiles {
 
     /** A key manager that always uses the newest files. */
     public KeyManager keyManager() {
-        return new Newest(files::value);
+        return new Newest();
     }
 
-    private static final class Newest extends X509ExtendedKeyManager {
-        private final Supplier<Recent> recent;
-
-        Newest(Supplier<Recent> recent) {
-            this.recent = recent;
-        }
-
+    private final class Newest extends X509ExtendedKeyManager {
         private X509ExtendedKeyManager keys() {
-            return recent.get().newest.keys();
+            return files.value().newest.keys();
         }
 
         private <T> @Nullable T find(Function<X509ExtendedKeyManager, @Nullable T> look) {
-            Recent now = recent.get();
+            Recent now = files.value();
             T found = look.apply(now.newest.keys());
             return found == null ? look.apply(now.before.keys()) : found;
         }

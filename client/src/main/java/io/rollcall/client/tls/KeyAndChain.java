@@ -18,13 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A private key with the certificates that belong to it.
  *
- * @param alias differs from that of the identity before, so that a running handshake gets the key that it began with
  * @param chain the certificate of the key, then those that lead up to the authority
  */
-record KeyAndChain(String alias, List<X509Certificate> chain, X509ExtendedKeyManager keys) {
+record KeyAndChain( List<X509Certificate> chain, X509ExtendedKeyManager keys) {
     private static final char[] NO_PASSWORD = {};
 
-    /** @throws UnusableFileException unless one of the certificates belongs to the key */
+    /** Throws unless one of the certificates belongs to the key. */
     static KeyAndChain of(String alias, PrivateKey key, List<X509Certificate> certificates, Path keyFile, Path file)
             throws UnusableFileException {
         try {
@@ -45,7 +44,7 @@ record KeyAndChain(String alias, List<X509Certificate> chain, X509ExtendedKeyMan
             store.setKeyEntry(alias, key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
             factory.init(store, NO_PASSWORD);
-            return new KeyAndChain(alias, List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
+            return new KeyAndChain( List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
         } catch (UnusableFileException apart) {
             throw apart;
         } catch (GeneralSecurityException | IOException unusable) {

@@ -48,17 +48,16 @@ public final class PemFile {
     }
 
     static PemFile read(Path file) throws UnusableFileException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
-                throw new UnusableFileException(file, "is larger than " + MAX_BYTES + " bytes: is it the right file?");
-            }
-            return new PemFile(file, bytes);
-        } catch (UnusableFileException tooLarge) {
-            throw tooLarge;
-        } catch (IOException failed) {
-            throw new UnusableFileException(file, "cannot be read: " + reason(failed), failed);
-        }
+        byte[] bytes;
+try (InputStream in = Files.newInputStream(file)) {
+bytes = in.readNBytes(MAX_BYTES + 1);
+} catch (IOException failed) {
+throw new UnusableFileException(file, "cannot be read: " + reason(failed), failed);
+}
+if (bytes.length > MAX_BYTES) {
+throw new UnusableFileException(file, "is larger than " + MAX_BYTES + " bytes: is it the right file?");
+}
+return new PemFile(file, bytes);
     }
 
     private static String reason(IOException failed) {

@@ -76,7 +76,7 @@ public final class TrustedFile {
 
     /** A trust manager that always uses the newest file. */
     public TrustManager trustManager() {
-        return new Newest(files::value, certificate -> false);
+        return new Newest( certificate -> false);
     }
 
     /** A context for clients, which stays valid when the file changes. */
@@ -92,7 +92,7 @@ public final class TrustedFile {
     public SSLContext context(Predicate<X509Certificate> anywhere) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Newest(files::value, anywhere)}, null);
+            context.init(null, new TrustManager[] {new Newest( anywhere)}, null);
             return context;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java runtime has TLS", impossible);
@@ -100,56 +100,54 @@ public final class TrustedFile {
     }
 
     /** Hands everything on to the newest manager. Without the engine or socket, the JDK would compare no names. */
-    private static final class Newest extends X509ExtendedTrustManager {
-        private final Supplier<X509ExtendedTrustManager> newest;
+    private final class Newest extends X509ExtendedTrustManager {
         private final Predicate<X509Certificate> anywhere;
 
-        Newest(Supplier<X509ExtendedTrustManager> newest, Predicate<X509Certificate> anywhere) {
-            this.newest = newest;
+        Newest(  Predicate<X509Certificate> anywhere) {
             this.anywhere = anywhere;
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            newest.get().checkClientTrusted(chain, type);
+            files.value().checkClientTrusted(chain, type);
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
                 throws CertificateException {
-            newest.get().checkClientTrusted(chain, type, socket);
+            files.value().checkClientTrusted(chain, type, socket);
         }
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
                 throws CertificateException {
-            newest.get().checkClientTrusted(chain, type, engine);
+            files.value().checkClientTrusted(chain, type, engine);
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            newest.get().checkServerTrusted(chain, type);
+            files.value().checkServerTrusted(chain, type);
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
                 throws CertificateException {
-            newest.get().checkServerTrusted(chain, type, socket);
+            files.value().checkServerTrusted(chain, type, socket);
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
                 throws CertificateException {
             if (anywhere.test(chain[0])) {
-                newest.get().checkServerTrusted(chain, type);
+                files.value().checkServerTrusted(chain, type);
             } else {
-                newest.get().checkServerTrusted(chain, type, engine);
+                files.value().checkServerTrusted(chain, type, engine);
             }
         }
 
         @Override
         public X509Certificate[] getAcceptedIssuers() {
-            return newest.get().getAcceptedIssuers();
+            return files.value().getAcceptedIssuers();
         }
     }
 }

@@ -27,7 +27,7 @@ public final class EurekaJson {
 
     /** Reads the body of a registration, {@code {"instance":{...}}}. */
     public static RegisteredInstance readRegistration(byte[] json, long nowMillis) {
-        return readDraft(json).registration(nowMillis);
+        return readDraft(json, false).registration(nowMillis);
     }
 
     /**
@@ -35,18 +35,17 @@ public final class EurekaJson {
      * the data centre, because clients of this API are not Eureka clients. A port may be a plain number, and has no default.
      */
     public static RegisteredInstance readRegistration(byte[] json, InstanceKey named, long nowMillis) {
-        InstanceDraft draft =
-                Json.readObject(json, parser -> Json.field(parser, "instance", InstanceReader::readNative));
-        return draft.named(named).registration(nowMillis);
+        return readDraft(json, true).named(named).registration(nowMillis);
     }
 
     /** Reads the answer for one instance, {@code {"instance":{...}}}. */
     public static RegisteredInstance readInstance(byte[] json) {
-        return readDraft(json).shown();
+        return readDraft(json, false).shown();
     }
 
-    private static InstanceDraft readDraft(byte[] json) {
-        return Json.readObject(json, parser -> Json.field(parser, "instance", InstanceReader::read));
+    private static InstanceDraft readDraft(byte[] json, boolean isNative) {
+Json.Reading<InstanceDraft> instance = parser -> InstanceReader.read(parser, new InstanceDraft(isNative));
+return Json.readObject(json, parser -> Json.field(parser, "instance", instance));
     }
 
     /** Reads the answer for one application, {@code {"application":{...}}}. */

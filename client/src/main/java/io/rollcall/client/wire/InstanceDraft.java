@@ -49,15 +49,12 @@ public final class InstanceDraft {
         this(false);
     }
 
-    private InstanceDraft(boolean isNative) {
+    /** @param isNative whether ports may be plain numbers, and never get Eureka's default number for callers to use */
+InstanceDraft(boolean isNative) {
         port = new PortDraft("port", Port.DEFAULT_PLAIN, isNative);
         securePort = new PortDraft("securePort", Port.DEFAULT_SECURE, isNative);
     }
 
-    /** Returns a draft whose ports may be plain numbers, and never get Eureka's default number for callers to use. */
-    static InstanceDraft ofNativeApi() {
-        return new InstanceDraft(true);
-    }
 
     private static Set<String> names(String separated) {
         return Set.of(separated.split("\\s", -1));

@@ -56,8 +56,7 @@ public final class InstanceReader {
         int depth = parser.getParsingContext().getNestingDepth();
         InstanceDraft draft = new InstanceDraft();
         try {
-            read(parser, draft);
-            into.add(draft.shown());
+            into.add(read(parser, draft).shown());
         } catch (InvalidInstanceException unusable) {
             leftOut.accept(draft.unusable(String.valueOf(unusable.getMessage())));
             // The reader may have stopped anywhere inside the instance.
@@ -70,20 +69,11 @@ public final class InstanceReader {
     }
 
     public static InstanceDraft read(JsonParser parser) throws IOException {
-        InstanceDraft draft = new InstanceDraft();
-        read(parser, draft);
-        return draft;
-    }
-
-    /** Reads an instance of Rollcall's own API. */
-    static InstanceDraft readNative(JsonParser parser) throws IOException {
-        InstanceDraft draft = InstanceDraft.ofNativeApi();
-        read(parser, draft);
-        return draft;
-    }
+        return read(parser, new InstanceDraft());
+}
 
     /** Reads into the caller's draft, which still has the fields read so far if a later one is invalid. */
-    static void read(JsonParser parser, InstanceDraft draft) throws IOException {
+    static InstanceDraft read(JsonParser parser, InstanceDraft draft) throws IOException {
         for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
             switch (field) {
                 case "port" -> readPort(parser, field, draft.port());
@@ -99,9 +89,10 @@ public final class InstanceReader {
                 }
             }
         }
-    }
+    return draft;
+}
 
-    private static void readPort(JsonParser parser, String field, InstanceDraft.PortDraft port) throws IOException {
+private static void readPort(JsonParser parser, String field, InstanceDraft.PortDraft port) throws IOException {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }

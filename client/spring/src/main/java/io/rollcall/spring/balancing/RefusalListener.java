@@ -8,13 +8,7 @@ import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.Response;
 
 /** Learns from every balanced client of Spring, also from Gateway and Feign, which instances refuse connections. */
-final class RefusalListener implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
-    private final RefusedInstances refused;
-
-    RefusalListener(RefusedInstances refused) {
-        this.refused = refused;
-    }
-
+record RefusalListener(RefusedInstances refused) implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     @Override
     public void onStart(Request<Object> request) {}
 

@@ -10,15 +10,7 @@ import org.springframework.web.servlet.function.ServerResponse;
  * The last step of the servlet gateway, which asks another instance if one is gone. The filters of the route run only
  * once.
  */
-final class RepeatingProxyExchange implements ProxyExchange {
-    private final ProxyExchange single;
-    private final LoadBalancerClient balancer;
-
-    RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer) {
-        this.single = single;
-        this.balancer = balancer;
-    }
-
+record RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer) implements ProxyExchange {
     @Override
     public ServerResponse exchange(Request request) {
         // Removed, because a fallback may forward the request to a route without a balancer.

@@ -1,5 +1,6 @@
 package io.rollcall.spring.config;
 
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;
@@ -25,7 +26,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
     private static final Duration LONGEST_SEARCH = Duration.ofMinutes(2);
 
     private final SettingsReader settings;
-    private volatile @Nullable RegistryClient ofApplication;
+    private volatile @Nullable InstanceLists ofApplication;
     /** Stays in use while the application knows none: the config server may have named another registry. */
     private volatile List<ServiceInstance> last = List.of();
 
@@ -35,23 +36,21 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
 
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
-        event.getApplicationContext().getBeanProvider(RegistryClient.class).ifUnique(client -> ofApplication = client);
+        event.getApplicationContext().getBeanProvider(RegistryClient.class).ifUnique(client -> ofApplication = new InstanceLists(client));
     }
 
     /** @throws IllegalStateException if no registry answers during the start */
     @Override
     public List<ServiceInstance> apply(String service) {
-        RegistryClient client = ofApplication;
-        List<Instance> found = client == null ? search(service) : instances(client, service);
-        if (!found.isEmpty()) {
-            last = found.stream()
-                    .<ServiceInstance>map(RollcallServiceInstance::new)
-                    .toList();
-        }
+        InstanceLists lists = ofApplication;
+List<ServiceInstance> found = lists == null ? search(service) : lists.of(service);
+if (!found.isEmpty()) {
+last = found;
+}
         return last;
     }
 
-    private List<Instance> search(String service) {
+    private List<ServiceInstance> search(String service) {
         if (!settings.isEnabled()) {
             return List.of();
         }
@@ -60,7 +59,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
                 Connection.settings(settings.read()).withoutWatch().build();
         try (RegistryClient client = RegistryClient.start(once)) {
             client.refresh(LONGEST_SEARCH);
-            return instances(client, service);
+            return new InstanceLists(client).of(service);
         } catch (RegistryUnavailableException silent) {
             throw new IllegalStateException(
                     "no Rollcall registry answered the search for the config server " + service + "; check "
@@ -69,8 +68,4 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
         }
     }
 
-    private static List<Instance> instances(RegistryClient client, String service) {
-        List<Instance> byAddress = client.vip(service);
-        return byAddress.isEmpty() ? client.application(service) : byAddress;
-    }
 }

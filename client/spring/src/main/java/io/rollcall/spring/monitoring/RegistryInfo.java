@@ -7,13 +7,7 @@ import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
 
 /** Source, age and size of the instance list of this application, in {@code /actuator/info}. */
-public final class RegistryInfo implements InfoContributor {
-    private final RegistryClient client;
-
-    public RegistryInfo(RegistryClient client) {
-        this.client = client;
-    }
-
+public record RegistryInfo(RegistryClient client) implements InfoContributor {
     @Override
     public void contribute(Info.Builder builder) {
         Freshness freshness = client.freshness();

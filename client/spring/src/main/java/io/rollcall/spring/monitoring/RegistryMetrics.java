@@ -10,13 +10,7 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics of the registry's client, whose names begin with {@code rollcall.client}. */
-public final class RegistryMetrics implements MeterBinder {
-    private final RegistryClient client;
-
-    public RegistryMetrics(RegistryClient client) {
-        this.client = client;
-    }
-
+public record RegistryMetrics(RegistryClient client) implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry meters) {
         gauge(

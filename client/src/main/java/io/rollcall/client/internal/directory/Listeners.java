@@ -2,7 +2,6 @@ package io.rollcall.client.internal.directory;
 
 import io.rollcall.client.Directory;
 import io.rollcall.client.Subscription;
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.model.Instance;
 import java.util.List;
@@ -67,7 +66,7 @@ public final class Listeners {
         try {
             listener.consumer.accept(newest.get().application(listener.app));
         } catch (RuntimeException failure) {
-            events.count(ClientEvent.FAILED_LISTENER);
+            events.failedListeners.increment();
             log.error("a listener for {} failed", listener.app, failure);
         }
     }

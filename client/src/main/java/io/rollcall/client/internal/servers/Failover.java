@@ -5,7 +5,6 @@ import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.internal.ClientEvent;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.loop.Loop;
 import java.util.Iterator;
@@ -80,7 +79,7 @@ public final class Failover {
                     if (verdict == Verdict.FINAL && !doubtful.test(reply)) {
                         whenDone.accept(reply);
                     } else if (order.hasNext()) {
-                        events.count(ClientEvent.FAILOVER);
+                        events.failovers.increment();
                         next(request, doubtful, lastDoubtful, whenDone, order);
                     } else {
                         whenDone.accept(lastDoubtful == null ? reply : lastDoubtful);
@@ -93,7 +92,7 @@ public final class Failover {
         log.atLevel(levelOf(quarantine.failures()))
                 .log("server {} failed and is avoided for {}: {}", server, quarantine.time(), reply);
         if (reply instanceof RegistryReply.Unreadable) {
-            events.count(ClientEvent.UNREADABLE_ANSWER);
+            events.unreadableAnswers.increment();
         }
     }
 

@@ -1,5 +1,6 @@
-package io.rollcall.spring;
+package io.rollcall.spring.balancing;
 
+import io.rollcall.spring.RollcallServiceInstance;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import java.util.List;
@@ -9,19 +10,19 @@ import java.util.concurrent.ConcurrentMap;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** The lists of the registry in Spring's types. Each call of a balanced client asks for one. Thread-safe. */
-final class InstanceLists {
+public final class InstanceLists {
     private final RegistryClient client;
     /** The last list of each service that has instances. */
     private final ConcurrentMap<String, Converted> converted = new ConcurrentHashMap<>();
 
     private record Converted(List<Instance> from, List<ServiceInstance> to) {}
 
-    InstanceLists(RegistryClient client) {
+    public InstanceLists(RegistryClient client) {
         this.client = client;
     }
 
     /** @param service a virtual address or the name of an application, in any letter case */
-    List<ServiceInstance> of(String service) {
+    public List<ServiceInstance> of(String service) {
         List<Instance> byAddress = client.vip(service);
         List<Instance> instances = byAddress.isEmpty() ? client.application(service) : byAddress;
         if (instances.isEmpty()) {
@@ -42,7 +43,7 @@ final class InstanceLists {
     }
 
     /** Names of the applications with an instance that is up, in lower case as with Eureka. */
-    List<String> services() {
+    public List<String> services() {
         return client.directory().applicationNames().stream()
                 .filter(name -> !client.application(name).isEmpty())
                 .map(name -> name.toLowerCase(Locale.ROOT))
