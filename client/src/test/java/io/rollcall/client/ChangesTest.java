@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import java.util.Objects;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,7 +23,7 @@ class ChangesTest {
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
     private static final Instance STOCK = up("STOCK", "s-1");
-    private static final Directory EMPTY = Directory.empty(new InstanceIndex.Selection(true, ""));
+    private static final Directory EMPTY = InstanceFixtures.directory(full());
 
     private final ManualLoop loop = new ManualLoop();
     private final EventCounter events = new EventCounter();
@@ -35,15 +36,11 @@ class ChangesTest {
         Flow.@Nullable Subscription subscription;
 
         void request(long count) {
-            if (subscription != null) {
-                subscription.request(count);
-            }
+            Objects.requireNonNull(subscription).request(count);
         }
 
         void cancel() {
-            if (subscription != null) {
-                subscription.cancel();
-            }
+            Objects.requireNonNull(subscription).cancel();
         }
 
         @Override
@@ -242,8 +239,7 @@ class ChangesTest {
         recorder.request(Long.MAX_VALUE);
         rig.loop.settle();
         assertThat(recorder.take()).containsExactly("ADDED o-1 UP", "ADDED s-1 DOWN");
-        rig.client.closeAsync();
-        rig.loop.settle();
-        assertThat(recorder.take()).isEqualTo(Arrays.asList("complete"));
+        rig.close();
+        assertThat(recorder.take()).containsExactly("complete");
     }
 }

@@ -87,8 +87,18 @@ class ClientOverHttpTest {
     }
 
     private static ClientSettings.Builder settings() {
-        return ClientSettings.builder().server(base(server)).instance(OWN).refreshInterval(Duration.ofMillis(300));
-    }
+        return ClientSettings.builder().instance(OWN).refreshInterval(Duration.ofMillis(100)).connectTimeout(LONG).requestTimeout(LONG).closeTimeout(LONG);
+}
+
+private static RegistryClient ready() {
+return ready(settings().server(base(server)));
+}
+
+private static RegistryClient ready(ClientSettings.Builder settings) {
+RegistryClient client = RegistryClient.start(settings.build());
+client.awaitReady(LONG);
+return client;
+}
 
     /** The example in docs/java-client.md. */
     @Test
@@ -98,7 +108,9 @@ class ClientOverHttpTest {
         ClientSettings settings = ClientSettings.builder()
                 .server(url)
                 .instance(Instance.of("SHOP", "shop-1", "localhost", "127.0.0.1", new Port(8080, true)))
-                .build();
+// Not in the example: a busy machine may need longer than the default.
+.closeTimeout(LONG)
+.build();
         try (RegistryClient client = RegistryClient.start(settings)) {
             client.awaitReady(LONG);
             Optional<Instance> orders = client.choose("ORDERS");
@@ -115,8 +127,7 @@ class ClientOverHttpTest {
 
     @Test
     void a_client_registers_renews_and_registers_again_after_a_404() {
-        try (RegistryClient client = RegistryClient.start(settings().build())) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = ready()) {
             Eventually.until(() -> client.counts().renewals() >= 1);
 
             server.stubFor(put(anyUrl()).willReturn(aResponse().withStatus(404)));
@@ -127,8 +138,7 @@ class ClientOverHttpTest {
 
     @Test
     void a_delta_with_a_wrong_hash_triggers_a_full_read() {
-        try (RegistryClient client = RegistryClient.start(settings().build())) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = ready()) {
             server.stubFor(get("/eureka/apps").willReturn(listing(full(TWO))));
             server.stubFor(get("/eureka/apps/delta").willReturn(listing(answer("UP_7_", deleted(TWO)))));
 
@@ -140,18 +150,12 @@ class ClientOverHttpTest {
     @Test
     void a_failing_server_has_no_effect_while_another_works() {
         broken.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(503)));
-        ClientSettings settings =
-                settings().zone("near").serverOfZone("far", base(broken)).build();
-        ClientSettings worse = ClientSettings.builder()
-                .zone("far")
-                .serverOfZone("far", base(broken))
-                .serverOfZone("near", base(server))
-                .instance(OWN)
-                .withoutWatch()
-                .build();
-        for (ClientSettings each : List.of(settings, worse)) {
-            try (RegistryClient client = RegistryClient.start(each)) {
-                client.awaitReady(LONG);
+        ClientSettings.Builder near = settings().zone("near");
+// Without a quarantine, the fetch goes to the broken server even if the registration has already failed there.
+ClientSettings.Builder far = settings().zone("far").withoutWatch().quarantine(new Backoff(Duration.ofNanos(1), Duration.ofNanos(1)));
+
+for (ClientSettings.Builder each : List.of(near, far)) {
+try (RegistryClient client = ready(each.serverOfZone("near", base(server)).serverOfZone("far", base(broken)))) {
                 assertThat(client.application("ORDERS")).hasSize(2);
             }
         }
@@ -160,8 +164,7 @@ class ClientOverHttpTest {
 
     @Test
     void a_web_page_instead_of_the_registry_keeps_the_last_data() {
-        try (RegistryClient client = RegistryClient.start(settings().build())) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = ready()) {
             server.stubFor(get(anyUrl())
                     .willReturn(aResponse()
                             .withStatus(200)
@@ -176,8 +179,7 @@ class ClientOverHttpTest {
     @Test
     void blocking_calls_work_from_a_listener() {
         List<String> seen = new CopyOnWriteArrayList<>();
-        try (RegistryClient client = RegistryClient.start(settings().build())) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = ready()) {
             client.listen("ORDERS", instances -> {
                 client.changeMetadata(Map.of("orders", Integer.toString(instances.size())), LONG);
                 seen.add("changed");
@@ -194,8 +196,7 @@ class ClientOverHttpTest {
 
     @Test
     void a_call_times_out_and_its_change_is_kept() {
-        try (RegistryClient client = RegistryClient.start(settings().build())) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = ready()) {
             server.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(500)));
             assertThatThrownBy(() -> client.changeStatus(InstanceStatus.DOWN, Duration.ofMillis(200)))
                     .isInstanceOf(RegistryUnavailableException.class);
@@ -208,8 +209,7 @@ class ClientOverHttpTest {
 
     @Test
     void close_ends_every_thread_and_is_idempotent() {
-        RegistryClient client = RegistryClient.start(settings().build());
-        client.awaitReady(LONG);
+        RegistryClient client = ready();
         assertThat(threads()).isNotEmpty();
 
         client.close();

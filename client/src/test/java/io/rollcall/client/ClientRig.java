@@ -1,5 +1,7 @@
 package io.rollcall.client;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
@@ -9,21 +11,17 @@ import java.util.concurrent.CompletionStage;
 /** A client with virtual time and scripted servers. */
 public final class ClientRig {
     public final ManualLoop loop = new ManualLoop();
-    public final ScriptedServers servers = new ScriptedServers();
+    public final ScriptedServers servers = new ScriptedServers(loop);
     public final RegistryClient client;
     public boolean closed;
 
-    public ClientRig(ClientSettings.Builder settings, Preparation preparation) {
+    public ClientRig(ClientSettings.Builder settings, Consumer<ScriptedServers> preparation) {
         this(settings, preparation, 1);
     }
 
-    /** Prepares the servers before the client starts. */
-    public interface Preparation {
-        void before(ScriptedServers servers);
-    }
-
-    public ClientRig(ClientSettings.Builder settings, Preparation preparation, long seed) {
-        preparation.before(servers);
+    /** @param preparation runs before the client starts */
+public ClientRig(ClientSettings.Builder settings, Consumer<ScriptedServers> preparation, long seed) {
+        preparation.accept(servers);
         SplittableRandom random = new SplittableRandom(seed);
         client = RegistryClient.start(
                 settings.build(),
@@ -45,13 +43,22 @@ public final class ClientRig {
         loop.advance(time);
     }
 
-    /** Runs all tasks that need no further time, and returns whether the stage is complete. */
-    public boolean ended(CompletionStage<Void> stage) {
-        loop.settle();
-        return stage.toCompletableFuture().isDone();
-    }
+    /** Runs all tasks that need no further time, and returns the stage. */
+<T> CompletableFuture<T> settled(CompletionStage<T> stage) {
+loop.settle();
+return stage.toCompletableFuture();
+}
 
-    boolean failed(CompletionStage<Void> stage) {
-        return ended(stage) && stage.toCompletableFuture().isCompletedExceptionally();
-    }
+boolean ended(CompletionStage<Void> stage) {
+return settled(stage).isDone();
+}
+
+boolean failed(CompletionStage<Void> stage) {
+return settled(stage).isCompletedExceptionally();
+}
+
+void close() {
+client.closeAsync();
+loop.settle();
+}
 }

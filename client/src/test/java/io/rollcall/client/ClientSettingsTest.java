@@ -15,6 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Validation of settings, and that credentials never appear in messages. */
 class ClientSettingsTest {
+private static ClientSettings.Builder valid() {
+return ClientSettings.builder().server("http://a/");
+}
+
+private static void assertRejected(ClientSettings.Builder settings, String why) {
+assertThatIllegalArgumentException().isThrownBy(settings::build).withMessageContaining(why);
+}
+
     @Test
     void a_missing_final_slash_is_added() {
         ClientSettings settings = ClientSettings.builder()
@@ -51,12 +59,7 @@ class ClientSettingsTest {
         "http://a/ns/test/eureka/, public, is not in the namespace public"
     })
     void a_wrong_namespace_is_refused(String url, String namespace, String message) {
-        assertThatThrownBy(() -> ClientSettings.builder()
-                        .namespace(namespace)
-                        .server(url)
-                        .build())
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(message);
+        assertRejected(ClientSettings.builder().namespace(namespace).server(url), message);
     }
 
     @Test
@@ -105,39 +108,12 @@ class ClientSettingsTest {
 
     @Test
     void invalid_settings_are_rejected() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder().build())
-                .withMessageContaining("no server");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder()
-                        .server("http://a/")
-                        .server("http://a")
-                        .build())
-                .withMessageContaining("twice");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder()
-                        .server("http://a/")
-                        .instance(up("SHOP", "a/b"))
-                        .build())
-                .withMessageContaining("instanceId");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder()
-                        .server("http://a/")
-                        .refreshInterval(Duration.ZERO)
-                        .build())
-                .withMessageContaining("refreshInterval");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder()
-                        .server("http://a/")
-                        .fetchTimeout(Duration.ofSeconds(-1))
-                        .build())
-                .withMessageContaining("fetchTimeout");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientSettings.builder()
-                        .server("http://a/")
-                        .maxBodyBytes(0)
-                        .build())
-                .withMessageContaining("maxBodyBytes");
+assertRejected(ClientSettings.builder(), "no server");
+assertRejected(valid().server("http://a"), "twice");
+assertRejected(valid().instance(up("SHOP", "a/b")), "instanceId");
+assertRejected(valid().refreshInterval(Duration.ZERO), "refreshInterval");
+assertRejected(valid().fetchTimeout(Duration.ofSeconds(-1)), "fetchTimeout");
+assertRejected(valid().maxBodyBytes(0), "maxBodyBytes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .withMessageContaining("shorter");

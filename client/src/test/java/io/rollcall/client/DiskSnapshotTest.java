@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,8 +50,12 @@ class DiskSnapshotTest {
         return new DiskSnapshot(file(), 1 << 20);
     }
 
-    private byte[] written() throws IOException {
-        snapshot().write(new DiskSnapshot.Saved(REGISTRY, 1_700_000_000_000L));
+    private void save(Applications applications, long atMillis) throws IOException {
+snapshot().write(new DiskSnapshot.Saved(applications, atMillis));
+}
+
+private byte[] written() throws IOException {
+        save(REGISTRY, 1_700_000_000_000L);
         return Files.readAllBytes(file());
     }
 
@@ -115,8 +120,8 @@ class DiskSnapshotTest {
     void a_failed_write_keeps_the_old_file() throws IOException {
         byte[] before = written();
         Files.createDirectory(directory.resolve("registry.snapshot.tmp"));
-        org.assertj.core.api.Assertions.assertThatThrownBy(
-                        () -> snapshot().write(new DiskSnapshot.Saved(full(TWO), 1_800_000_000_000L)))
+        assertThatThrownBy(
+                        () -> save(full(TWO), 1_800_000_000_000L))
                 .isInstanceOf(IOException.class);
         assertThat(Files.readAllBytes(file())).isEqualTo(before);
     }
@@ -129,8 +134,7 @@ class DiskSnapshotTest {
     @Test
     void a_client_starts_without_servers_from_the_snapshot_of_an_earlier_one() throws IOException {
         ClientRig first = rig(new RegistryReply.Listed(full(TWO)));
-        first.client.closeAsync();
-        first.loop.settle();
+        first.close();
         assertThat(first.closed).isTrue();
 
         ClientRig second =
@@ -143,7 +147,7 @@ class DiskSnapshotTest {
 
     @Test
     void the_age_counts_from_the_last_answer_of_a_server() throws IOException {
-        snapshot().write(new DiskSnapshot.Saved(full(TWO), 1_700_000_000_000L - 60_000));
+        save(full(TWO), 1_700_000_000_000L - 60_000);
         ClientRig rig = rig(new RegistryReply.Unreachable("refused"));
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.client.freshness())
@@ -156,38 +160,33 @@ class DiskSnapshotTest {
         rig.servers.answer("a", new RegistryReply.Unreachable("refused"));
         long answeredAt = rig.loop.millis();
         rig.advance(Duration.ofMinutes(30));
-        rig.client.closeAsync();
-        rig.loop.settle();
+        rig.close();
         assertThat(snapshot().read().orElseThrow().savedAtMillis()).isEqualTo(answeredAt);
     }
 
     @Test
     void a_snapshot_from_the_future_has_age_zero() throws IOException {
-        snapshot()
-                .write(new DiskSnapshot.Saved(
-                        full(TWO), Instant.parse("2099-01-01T00:00:00Z").toEpochMilli()));
-        assertThat(rig(new RegistryReply.Unreachable("refused"))
-                        .client
-                        .freshness()
-                        .age())
+        save(full(TWO), Instant.parse("2099-01-01T00:00:00Z").toEpochMilli());
+        ClientRig rig = rig(new RegistryReply.Unreachable("refused"));
+assertThat(rig.client.freshness().age())
                 .isEqualTo(Duration.ZERO);
     }
 
     @Test
     void a_server_replaces_the_snapshot_unless_its_list_is_empty() throws IOException {
-        snapshot().write(new DiskSnapshot.Saved(full(TWO), 1_700_000_000_000L));
+        save(full(TWO), 1_700_000_000_000L);
         ClientRig rig = rig(new RegistryReply.Listed(full()));
         assertThat(rig.client.application("STOCK")).containsExactly(TWO);
 
         rig.servers.list("a", up("BASKET", "b-1"));
         rig.advance(Duration.ofSeconds(2));
-        assertThat(rig.client.directory().applicationNames()).isEqualTo(new java.util.TreeSet<>(List.of("BASKET")));
+        assertThat(rig.client.directory().applicationNames()).containsExactly("BASKET");
         assertThat(rig.client.freshness().source()).isEqualTo(Freshness.Source.SERVER);
     }
 
     @Test
     void a_server_that_lists_less_than_the_snapshot_is_accepted() throws IOException {
-        snapshot().write(new DiskSnapshot.Saved(full(TWO, up("A", "1"), up("A", "2")), 1_600_000_000_000L));
+        save(full(TWO, up("A", "1"), up("A", "2")), 1_600_000_000_000L);
         ClientRig rig = rig(new RegistryReply.Listed(full(TWO)));
         assertThat(rig.client.directory().size()).isEqualTo(1);
     }

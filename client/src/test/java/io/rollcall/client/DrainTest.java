@@ -27,14 +27,11 @@ class DrainTest {
     }
 
     private static void answers(ScriptedServers servers, String host, RegistryReply toDrain) {
-        servers.answer(
-                host, request -> request instanceof RegistryRequest.Drain ? toDrain : new RegistryReply.Accepted());
+        servers.acceptAllBut(host, RegistryRequest.Drain.class, toDrain);
     }
 
     private static CompletableFuture<Drained> drain(ClientRig rig) {
-        CompletableFuture<Drained> outcome = rig.client.drainAsync(WAIT).toCompletableFuture();
-        rig.loop.settle();
-        return outcome;
+        return rig.settled(rig.client.drainAsync(WAIT));
     }
 
     private static List<InstanceStatus> registered(List<RegistryRequest> requests) {
@@ -66,11 +63,7 @@ class DrainTest {
         answers(rig.servers, "a", new RegistryReply.Told(ALL));
         assertThat(drain(rig)).isCompleted();
         rig.servers.takeRequests();
-        rig.servers.answer(
-                "a",
-                request -> request instanceof RegistryRequest.Renew
-                        ? new RegistryReply.Unknown()
-                        : new RegistryReply.Accepted());
+        rig.servers.acceptAllBut("a", RegistryRequest.Renew.class, new RegistryReply.Unknown());
         rig.advance(Duration.ofSeconds(30));
         assertThat(registered(rig.servers.takeRequests())).isNotEmpty().doesNotContain(InstanceStatus.UP);
     }
@@ -117,7 +110,7 @@ class DrainTest {
         assertThat(drain(rig)).isCompleted();
         rig.servers.takeRequests();
 
-        assertThat(undrain(rig)).isCompleted();
+        assertThat(rig.settled(rig.client.undrainAsync())).isCompleted();
 
         List<RegistryRequest> requests = rig.servers.takeRequests();
         assertThat(registered(requests)).containsExactly(InstanceStatus.DOWN, InstanceStatus.UP);
@@ -129,11 +122,6 @@ class DrainTest {
                         .isEqualTo(InstanceStatus.UP));
     }
 
-    private static CompletableFuture<Void> undrain(ClientRig rig) {
-        CompletableFuture<Void> outcome = rig.client.undrainAsync().toCompletableFuture();
-        rig.loop.settle();
-        return outcome;
-    }
 
     @Test
     void undrain_fails_if_no_server_accepts_it() {
@@ -141,11 +129,9 @@ class DrainTest {
                 new RegistryReply.Unknown(), new RegistryReply.Refused(503), new RegistryReply.Unreachable("down"))) {
             ClientRig rig = rig("a", "b");
             for (String host : List.of("a", "b")) {
-                rig.servers.answer(
-                        host,
-                        request -> request instanceof RegistryRequest.Undrain ? none : new RegistryReply.Accepted());
+                rig.servers.acceptAllBut(host, RegistryRequest.Undrain.class, none);
             }
-            assertThat(undrain(rig)).isCompletedExceptionally();
+            assertThat(rig.settled(rig.client.undrainAsync())).isCompletedExceptionally();
         }
     }
 
@@ -155,8 +141,7 @@ class DrainTest {
         assertThatThrownBy(() -> looker.client.drainAsync(WAIT)).isInstanceOf(IllegalStateException.class);
         assertThatIllegalArgumentException().isThrownBy(() -> rig("a").client.drainAsync(Duration.ZERO));
         ClientRig closed = rig("a");
-        closed.client.closeAsync();
-        closed.loop.settle();
+        closed.close();
         assertThat(drain(closed)).isCompletedExceptionally();
     }
 }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Protection against lists that suddenly empty. Lists that shrink gradually are accepted. */
 class EmptyingTest {
-    private static final WatchSignal BEAT = new WatchSignal.Beat();
     private static final Instance[] TWENTY = many("n", 20);
 
     private static Instance[] many(String prefix, int count) {
@@ -42,21 +41,13 @@ class EmptyingTest {
     }
 
     private static void send(ClientRig rig, WatchSignal signal) {
-        ScriptedServers.Watch watch = rig.servers.newestWatch();
-        watch.sends(signal);
-        rig.loop.settle();
+        rig.servers.newestWatch().sends(signal);
     }
 
     private static WatchSignal gone(Instance[] instances, int from, int to) {
         return InstanceFixtures.gone("t", Arrays.copyOfRange(instances, from, to));
     }
 
-    private static void beat(ClientRig rig, Duration time) {
-        for (Duration left = time; !left.isNegative() && !left.isZero(); left = left.minusSeconds(5)) {
-            rig.advance(Duration.ofSeconds(5));
-            send(rig, BEAT);
-        }
-    }
 
     @Test
     void changes_that_remove_most_instances_at_once_are_accepted_after_two_minutes() {
@@ -66,12 +57,12 @@ class EmptyingTest {
         assertThat(rig.client.freshness().stale()).isTrue();
         assertThat(rig.client.counts().distrustedAnswers()).isEqualTo(1);
 
-        beat(rig, Duration.ofSeconds(115));
+        rig.servers.newestWatch().beats( Duration.ofSeconds(115));
         assertThat(rig.client.application("ORDERS")).hasSize(20);
         assertThat(rig.client.freshness())
                 .isEqualTo(new Freshness(Freshness.Source.SERVER, true, Duration.ofSeconds(115)));
 
-        beat(rig, Duration.ofSeconds(10));
+        rig.servers.newestWatch().beats( Duration.ofSeconds(10));
         assertThat(rig.client.application("ORDERS")).hasSize(9);
         assertThat(rig.client.freshness().stale()).isFalse();
         assertThat(rig.client.counts().distrustedAnswers()).isEqualTo(1);
@@ -85,7 +76,7 @@ class EmptyingTest {
         send(rig, gone(TWENTY, 15, 16));
         assertThat(rig.client.application("ORDERS")).hasSize(21).contains(up("ORDERS", "new"));
 
-        beat(rig, Duration.ofMinutes(2));
+        rig.servers.newestWatch().beats( Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).hasSize(5).contains(up("ORDERS", "new"));
     }
 
@@ -104,7 +95,7 @@ class EmptyingTest {
     void gradual_cancellations_are_accepted_at_once() {
         ClientRig rig = watching(TWENTY);
         for (int i = 0; i < TWENTY.length; i++) {
-            beat(rig, Duration.ofSeconds(5));
+            rig.servers.newestWatch().beats( Duration.ofSeconds(5));
             send(rig, gone(TWENTY, i, i + 1));
             assertThat(rig.client.application("ORDERS")).hasSize(TWENTY.length - i - 1);
             assertThat(rig.client.freshness().stale()).isFalse();
@@ -141,7 +132,7 @@ class EmptyingTest {
         send(rig, snapshot("t", TWENTY[0]));
         assertThat(rig.client.application("ORDERS")).hasSize(4 - 1);
         assertThat(rig.client.freshness().stale()).isTrue();
-        beat(rig, Duration.ofMinutes(2));
+        rig.servers.newestWatch().beats( Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).containsExactly(TWENTY[0]);
     }
 

@@ -17,11 +17,7 @@ class HotPathTest {
     /** Prevents the compiler from removing the look-ups. */
     private int seen;
 
-    private static ClientRig rig() {
-        Instance[] instances =
-                IntStream.range(0, 200).mapToObj(i -> up("ORDERS", "o-" + i)).toArray(Instance[]::new);
-        return ClientRig.listing(instances);
-    }
+    private final RegistryClient client = ClientRig.listing(IntStream.range(0, 200).mapToObj(i -> up("ORDERS", "o-" + i)).toArray(Instance[]::new)).client;
 
     private static long allocatedBy(Runnable call) {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -42,14 +38,12 @@ class HotPathTest {
 
     @Test
     void a_look_up_by_application_allocates_nothing() {
-        RegistryClient client = rig().client;
         assertThat(allocatedBy(() -> seen += client.application("ORDERS").size()))
                 .isLessThan(NOISE_BYTES);
     }
 
     @Test
     void a_look_up_by_virtual_address_allocates_nothing() {
-        RegistryClient client = rig().client;
         assertThat(allocatedBy(() -> seen +=
                         client.vip("ORDERS").size() + client.vip("orders").size()))
                 .isLessThan(NOISE_BYTES);
@@ -57,14 +51,12 @@ class HotPathTest {
 
     @Test
     void a_choice_allocates_nothing() {
-        RegistryClient client = rig().client;
         assertThat(allocatedBy(() -> seen += client.choose("ORDERS").isPresent() ? 1 : 0))
                 .isLessThan(NOISE_BYTES);
     }
 
     @Test
     void a_look_up_returns_the_same_list_each_time() {
-        RegistryClient client = rig().client;
         assertThat(client.application("ORDERS")).isSameAs(client.application("orders"));
     }
 }

@@ -74,9 +74,7 @@ class LaterChangesTest {
     @Test
     void a_refused_override_fails_and_renewals_continue() {
         rig.servers.takeRequests();
-        rig.servers.answer(
-                "a",
-                request -> request instanceof RegistryRequest.SetOverride ? new RegistryReply.Refused(403) : ACCEPTED);
+        rig.servers.acceptAllBut("a", RegistryRequest.SetOverride.class, new RegistryReply.Refused(403));
 
         assertThat(rig.failed(rig.client.overrideStatusAsync(OUT_OF_SERVICE))).isTrue();
 

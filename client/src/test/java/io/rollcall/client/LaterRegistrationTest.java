@@ -23,10 +23,6 @@ class LaterRegistrationTest {
             ClientSettings.builder().server("http://a/").withoutLookUp(),
             servers -> servers.answer("a", new RegistryReply.Accepted()));
 
-    private CompletableFuture<Void> settled(CompletionStage<Void> stage) {
-        rig.loop.settle();
-        return stage.toCompletableFuture();
-    }
 
     private List<String> requests() {
         return rig.servers.takeRequests().stream()
@@ -37,62 +33,62 @@ class LaterRegistrationTest {
     @Test
     void an_instance_is_registered_renewed_and_cancelled_at_the_end() {
         assertThat(requests()).isEmpty();
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         rig.advance(Duration.ofSeconds(30));
         assertThat(requests()).containsExactly("Register", "Renew");
-        assertThat(settled(rig.client.changeStatusAsync(InstanceStatus.DOWN))).isCompleted();
-        assertThat(settled(rig.client.closeAsync())).isCompleted();
+        assertThat(rig.settled(rig.client.changeStatusAsync(InstanceStatus.DOWN))).isCompleted();
+        assertThat(rig.settled(rig.client.closeAsync())).isCompleted();
         assertThat(requests()).containsExactly("Register", "Cancel");
     }
 
     @Test
     void an_instance_can_leave_and_return() {
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
-        assertThat(settled(rig.client.deregisterAsync())).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.deregisterAsync())).isCompleted();
         rig.advance(Duration.ofMinutes(5));
         assertThat(requests()).containsExactly("Register", "Cancel");
         assertThatIllegalStateException().isThrownBy(() -> rig.client.changeStatusAsync(InstanceStatus.DOWN));
         assertThatIllegalStateException().isThrownBy(() -> rig.client.deregisterAsync());
 
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         rig.advance(Duration.ofSeconds(30));
         assertThat(requests()).containsExactly("Register", "Renew");
     }
 
     @Test
     void an_instance_that_is_no_longer_renewed_is_not_cancelled() {
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         rig.servers.hold();
         CompletionStage<Void> changed = rig.client.changeStatusAsync(InstanceStatus.DOWN);
         CompletionStage<Void> ended = rig.client.stopRenewingAsync();
-        assertThat(settled(ended)).isNotDone();
+        assertThat(rig.settled(ended)).isNotDone();
 
         rig.servers.release();
-        assertThat(settled(ended)).isCompleted();
-        assertThat(settled(changed)).isCompletedExceptionally();
+        assertThat(rig.settled(ended)).isCompleted();
+        assertThat(rig.settled(changed)).isCompletedExceptionally();
         rig.advance(Duration.ofMinutes(5));
-        assertThat(settled(rig.client.closeAsync())).isCompleted();
+        assertThat(rig.settled(rig.client.closeAsync())).isCompleted();
         assertThat(requests()).containsExactly("Register", "Register");
     }
 
     @Test
     void a_returning_instance_waits_for_the_end_of_its_cancellation() {
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         rig.servers.hold();
         CompletionStage<Void> left = rig.client.deregisterAsync();
         CompletionStage<Void> returned = rig.client.registerAsync(OWN);
-        assertThat(settled(left)).isNotDone();
+        assertThat(rig.settled(left)).isNotDone();
         assertThat(requests()).containsExactly("Register", "Cancel");
 
         rig.servers.release();
-        assertThat(settled(left)).isCompleted();
-        assertThat(settled(returned)).isCompleted();
+        assertThat(rig.settled(left)).isCompleted();
+        assertThat(rig.settled(returned)).isCompleted();
         assertThat(requests()).containsExactly("Register");
     }
 
     @Test
     void a_second_instance_is_refused() {
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompleted();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         assertThatIllegalStateException()
                 .isThrownBy(() -> rig.client.registerAsync(up("SHOP", "shop-2")))
                 .withMessageContaining("shop-1")
@@ -105,15 +101,15 @@ class LaterRegistrationTest {
         assertThatThrownBy(() -> rig.client.registerAsync(up("SHOP", "a/b")))
                 .isInstanceOf(InvalidInstanceException.class);
         rig.servers.answer("a", new RegistryReply.Refused(400));
-        assertThat(settled(rig.client.registerAsync(OWN))).isCompletedExceptionally();
+        assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompletedExceptionally();
     }
 
     @Test
     void a_closed_client_registers_nothing() {
         CompletionStage<Void> closed = rig.client.closeAsync();
         CompletionStage<Void> late = rig.client.registerAsync(OWN);
-        assertThat(settled(closed)).isCompleted();
-        assertThat(settled(late)).isCompletedExceptionally();
+        assertThat(rig.settled(closed)).isCompleted();
+        assertThat(rig.settled(late)).isCompletedExceptionally();
         assertThat(rig.servers.takeRequests()).isSubsetOf(CANCEL);
     }
 }

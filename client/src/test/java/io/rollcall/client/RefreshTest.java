@@ -20,6 +20,7 @@ class RefreshTest {
     private static final RegistryRequest FULL = new RegistryRequest.FetchAll();
     private static final RegistryRequest DELTA = new RegistryRequest.FetchDelta();
     private static final RegistryReply DOWN = new RegistryReply.Unreachable("refused");
+private static final RegistryReply WEB_PAGE = new RegistryReply.Unreadable("<html>");
 
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
@@ -46,9 +47,6 @@ class RefreshTest {
         return new RegistryReply.Listed(applications);
     }
 
-    private static RegistryReply unreadable() {
-        return new RegistryReply.Unreadable("<html>");
-    }
 
     @Test
     void a_client_reads_the_full_list_first_and_is_ready_then() {
@@ -138,7 +136,7 @@ class RefreshTest {
     void an_invalid_answer_keeps_the_known_instances() {
         ClientRig rig = rig(listed(full(ONE, TWO)));
         Directory before = rig.client.directory();
-        answers(rig, unreadable(), unreadable());
+        answers(rig, WEB_PAGE, WEB_PAGE);
 
         rig.advance(Duration.ofMinutes(10));
 
@@ -304,8 +302,7 @@ class RefreshTest {
         rig.servers.hold();
         rig.client.refreshAsync();
         rig.loop.settle();
-        rig.client.closeAsync();
-        rig.loop.settle();
+        rig.close();
 
         rig.servers.release();
         rig.loop.settle();

@@ -17,18 +17,19 @@ import org.junit.jupiter.api.Test;
 /** The registration of the client's own instance, with every kind of answer. */
 class RegistrationTest {
     private static final RegistryReply ACCEPTED = new RegistryReply.Accepted();
-    private static final RegistryReply UNKNOWN = new RegistryReply.Unknown();
     private static final RegistryReply DOWN = new RegistryReply.Unreachable("refused");
 
     private static final Instance OWN = up("SHOP", "shop-1").withLease(new LeaseTerms(10, 30));
 
     private static ClientRig rig(RegistryReply answer) {
-        return new ClientRig(settings(), servers -> servers.answer("a", answer));
-    }
+        return new ClientRig(ClientSettings.builder().server("http://a/eureka").instance(OWN).withoutLookUp(), servers -> servers.answer("a", answer));
+}
 
-    private static ClientSettings.Builder settings() {
-        return ClientSettings.builder().server("http://a/eureka").instance(OWN).withoutLookUp();
-    }
+private static ClientRig afterRegistration() {
+ClientRig rig = rig(ACCEPTED);
+rig.servers.takeRequests();
+return rig;
+}
 
     private static Instance registered(RegistryRequest request) {
         assertThat(request).isInstanceOf(RegistryRequest.Register.class);
@@ -53,8 +54,7 @@ class RegistrationTest {
 
     @Test
     void renewals_follow_the_lease_terms_and_have_status_and_version() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
 
         rig.advance(Duration.ofMillis(9_999));
         assertThat(rig.servers.takeRequests()).isEmpty();
@@ -69,8 +69,7 @@ class RegistrationTest {
 
     @Test
     void a_slow_answer_does_not_delay_the_next_renewal() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
         rig.servers.hold();
         rig.advance(Duration.ofSeconds(14));
         assertThat(rig.servers.takeRequests()).hasSize(1);
@@ -84,7 +83,7 @@ class RegistrationTest {
     void a_renewal_of_an_unknown_lease_registers_again_with_a_newer_version() {
         ClientRig rig = rig(ACCEPTED);
         long first = onlyRegistration(rig).lastDirtyTimestamp();
-        rig.servers.answer("a", request -> request instanceof RegistryRequest.Renew ? UNKNOWN : ACCEPTED);
+        rig.servers.acceptAllBut("a", RegistryRequest.Renew.class, new RegistryReply.Unknown());
 
         rig.advance(Duration.ofSeconds(10));
 
@@ -108,13 +107,8 @@ class RegistrationTest {
 
     @Test
     void after_a_conflict_the_client_registers_with_a_higher_version() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
-        rig.servers.answer(
-                "a",
-                request -> request instanceof RegistryRequest.Renew
-                        ? new RegistryReply.Newer(1_900_000_000_000L)
-                        : ACCEPTED);
+        ClientRig rig = afterRegistration();
+        rig.servers.acceptAllBut("a", RegistryRequest.Renew.class, new RegistryReply.Newer(1_900_000_000_000L));
 
         rig.advance(Duration.ofSeconds(10));
 
@@ -155,8 +149,7 @@ class RegistrationTest {
 
     @Test
     void a_status_change_is_sent_at_once_and_completes_when_a_server_accepts_it() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
         rig.servers.hold();
 
         CompletionStage<Void> change = rig.client.changeStatusAsync(InstanceStatus.DOWN);
@@ -175,8 +168,7 @@ class RegistrationTest {
 
     @Test
     void changes_between_up_and_out_of_service_pass_through_down() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
 
         CompletionStage<Void> out = rig.client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE);
         assertThat(rig.ended(out)).isTrue();
@@ -207,8 +199,7 @@ class RegistrationTest {
 
     @Test
     void only_the_newest_pending_update_is_sent() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
         rig.servers.hold();
 
         CompletionStage<Void> first = rig.client.changeMetadataAsync(Map.of("load", "1"));
@@ -227,8 +218,7 @@ class RegistrationTest {
 
     @Test
     void an_update_is_sent_again_after_a_failure() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
         rig.servers.answer("a", DOWN);
 
         CompletionStage<Void> status = rig.client.changeStatusAsync(InstanceStatus.DOWN);
@@ -248,8 +238,7 @@ class RegistrationTest {
 
     @Test
     void an_update_without_effect_sends_nothing() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
 
         assertThat(rig.ended(rig.client.changeStatusAsync(InstanceStatus.UP))).isTrue();
         assertThat(rig.servers.takeRequests()).isEmpty();
@@ -272,8 +261,7 @@ class RegistrationTest {
 
     @Test
     void close_cancels_the_lease_and_sends_nothing_more() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
 
         assertThat(rig.ended(rig.client.closeAsync())).isTrue();
         rig.advance(Duration.ofMinutes(5));
@@ -286,8 +274,7 @@ class RegistrationTest {
 
     @Test
     void close_waits_for_a_running_registration_before_it_cancels() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
+        ClientRig rig = afterRegistration();
         rig.servers.hold();
         CompletionStage<Void> change = rig.client.changeStatusAsync(InstanceStatus.DOWN);
         rig.loop.settle();

@@ -1,5 +1,7 @@
 package io.rollcall.client;
 
+import java.time.Duration;
+import io.rollcall.testkit.ManualLoop;
 import static io.rollcall.client.InstanceFixtures.full;
 
 import io.rollcall.client.model.Instance;
@@ -23,7 +25,12 @@ public final class ScriptedServers implements RegistryTransport {
     private final Map<String, Function<RegistryRequest, RegistryReply>> servers = new HashMap<>();
     private final List<Asked> asked = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
-    private boolean holding;
+    private final ManualLoop loop;
+private boolean holding;
+
+ScriptedServers(ManualLoop loop) {
+this.loop = loop;
+}
 
     /** Defines how a server answers from now on. */
     public void answer(String host, Function<RegistryRequest, RegistryReply> answers) {
@@ -34,7 +41,12 @@ public final class ScriptedServers implements RegistryTransport {
         answer(host, request -> always);
     }
 
-    /** Defines the instances that a server lists from now on. */
+    /** Makes a server accept all requests but those of one kind. */
+public void acceptAllBut(String host, Class<? extends RegistryRequest> kind, RegistryReply reply) {
+answer(host, request -> kind.isInstance(request) ? reply : new RegistryReply.Accepted());
+}
+
+/** Defines the instances that a server lists from now on. */
     public void list(String host, Instance... instances) {
         answer(host, new RegistryReply.Listed(full(instances)));
     }
@@ -53,7 +65,7 @@ public final class ScriptedServers implements RegistryTransport {
     }
 
     /** An open watch. The test acts as its server. */
-    static final class Watch {
+    final class Watch {
         final String host;
         final @Nullable String since;
         private final Consumer<WatchSignal> signals;
@@ -65,11 +77,19 @@ public final class ScriptedServers implements RegistryTransport {
             this.signals = signals;
         }
 
-        void sends(WatchSignal... all) {
-            for (WatchSignal signal : all) {
-                signals.accept(signal);
-            }
-        }
+        /** Sends signals at once, and lets the client process them. */
+void sends(WatchSignal... all) {
+List.of(all).forEach(signals);
+loop.settle();
+}
+
+/** Lets time pass with a beat every 5 s. */
+void beats(Duration time) {
+for (long passed = 0; passed < time.toSeconds(); passed += 5) {
+loop.advance(Duration.ofSeconds(5));
+sends(new WatchSignal.Beat());
+}
+}
     }
 
     private final Map<String, WatchSignal> watchAnswers = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.loop.Loop;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,7 +60,15 @@ class WatchOverHttpTest {
             return "http://127.0.0.1:" + http.getAddress().getPort() + "/eureka/";
         }
 
-        void stream(HttpExchange exchange) throws IOException, InterruptedException {
+        /** The server notices a closed connection only when it writes. */
+void awaitClientGone() {
+Eventually.until(() -> {
+toSend.add(": beat\n\n");
+return clientGone.get();
+});
+}
+
+void stream(HttpExchange exchange) throws IOException, InterruptedException {
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream;charset=utf-8");
             exchange.sendResponseHeaders(200, 0);
             try (OutputStream out = exchange.getResponseBody()) {
@@ -143,12 +152,33 @@ class WatchOverHttpTest {
         ClientSettings.Builder settings = ClientSettings.builder()
                 .maxBodyBytes(MAX_BODY)
                 .requestTimeout(LONG)
-                .connectTimeout(LONG);
+                .connectTimeout(LONG).closeTimeout(LONG);
         List.of(servers).forEach(server -> settings.server(server.base()));
         return settings;
     }
 
-    /** The signals of the transport alone, without a client. */
+    /** Drops timers of a second or more: on a busy machine, they would start polling before the watch is open. */
+private static ClientEnvironment withoutTimeouts(ClientEnvironment real) {
+Loop loop = new Loop() {
+@Override
+public long nanos() {
+return real.loop().nanos();
+}
+
+@Override
+public void execute(Runnable task) {
+real.loop().execute(task);
+}
+
+@Override
+public Timer after(Duration delay, Runnable task) {
+return delay.toSeconds() == 0 ? real.loop().after(delay, task) : () -> {};
+}
+};
+return new ClientEnvironment(loop, real.clock(), real.random(), real.randomOfCaller(), real.transport(), real.background(), real.callbacks(), real.closing());
+}
+
+/** The signals of the transport alone, without a client. */
     private BlockingQueue<WatchSignal> signals(ClientSettings settings, String token) {
         ClientEnvironment environment = RealEnvironment.open(settings);
         BlockingQueue<WatchSignal> signals = new LinkedBlockingQueue<>();
@@ -185,8 +215,8 @@ class WatchOverHttpTest {
                 .build();
         one.toSend.add(snapshot(false, "", up("ORDERS", "o-1")) + ": beat\n\n");
         one.toSend.add(snapshot(true, "t1", up("STOCK", "s-1")));
-        try (RegistryClient client = RegistryClient.start(settings)) {
-            client.awaitReady(LONG);
+        try (RegistryClient client = RegistryClient.start(settings, withoutTimeouts(RealEnvironment.open(settings)))) {
+client.awaitReady(LONG);
             assertThat(client.directory().applicationNames()).containsExactly("ORDERS", "STOCK");
             assertThat(client.isWatching()).isTrue();
 
@@ -201,11 +231,7 @@ class WatchOverHttpTest {
         }
         assertThat(one.requests).containsExactly("GET /api/v1/watch text/event-stream");
         assertThat(other.requests).containsExactly("GET /api/v1/watch?since=t2 text/event-stream");
-        // The client is closed: the server notices it when it writes.
-        Eventually.until(() -> {
-            other.toSend.add(": beat\n\n");
-            return other.clientGone.get();
-        });
+        other.awaitClientGone();
     }
 
     @Test
@@ -265,16 +291,13 @@ class WatchOverHttpTest {
                 last = next(signals);
             }
             assertThat(last).isInstanceOf(WatchSignal.Unreadable.class);
-            Eventually.until(() -> {
-                server.toSend.add(": beat\n\n");
-                return server.clientGone.get();
-            });
+            server.awaitClientGone();
         }
     }
 
     @Test
     void a_server_that_does_not_answer_times_out() throws Exception {
-        Server server = server(exchange -> Thread.currentThread().join(20_000));
+        Server server = server(exchange -> Thread.currentThread().join());
         ClientSettings settings =
                 settings(server).requestTimeout(Duration.ofMillis(300)).build();
         assertThat(next(signals(settings, "t"))).isEqualTo(new WatchSignal.Broken("no answer within 300 ms"));

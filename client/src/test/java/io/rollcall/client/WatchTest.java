@@ -31,30 +31,17 @@ class WatchTest {
     private static ClientRig rig(String... hosts) {
         ClientSettings.Builder settings = ClientSettings.builder();
         Arrays.stream(hosts).forEach(host -> settings.server("http://" + host + "/eureka/"));
-        return new ClientRig(settings, servers -> {
-            for (String host : hosts) {
-                servers.answerWatches(host, OPENED);
-            }
-        });
-    }
-
-    private static ScriptedServers.Watch only(ClientRig rig) {
-        List<ScriptedServers.Watch> watches = rig.servers.takeWatches();
-        assertThat(watches).hasSize(1);
-        return watches.get(0);
+        return new ClientRig(settings, servers -> List.of(hosts).forEach(host -> servers.answerWatches(host, OPENED)));
     }
 
     /** The only watch, after these signals. */
-    private static ScriptedServers.Watch only(ClientRig rig, WatchSignal... signals) {
-        ScriptedServers.Watch watch = only(rig);
-        send(rig, watch, signals);
-        return watch;
-    }
+private static ScriptedServers.Watch only(ClientRig rig, WatchSignal... signals) {
+List<ScriptedServers.Watch> watches = rig.servers.takeWatches();
+assertThat(watches).hasSize(1);
+watches.get(0).sends(signals);
+return watches.get(0);
+}
 
-    private static void send(ClientRig rig, ScriptedServers.Watch watch, WatchSignal... signals) {
-        watch.sends(signals);
-        rig.loop.settle();
-    }
 
     private static WatchSignal part(Instance... instances) {
         return new WatchSignal.Snapshot(
@@ -65,13 +52,6 @@ class WatchTest {
         return new WatchSignal.Changes(List.of(new InstanceUpdate.Shown(added(instance))), false, token);
     }
 
-    /** Lets time pass with a beat every 10 s, like a server. */
-    private static void advance(ClientRig rig, ScriptedServers.Watch watch, Duration time) {
-        for (Duration left = time; !left.isNegative() && !left.isZero(); left = left.minusSeconds(10)) {
-            rig.advance(Duration.ofSeconds(10));
-            send(rig, watch, BEAT);
-        }
-    }
 
     @Test
     void a_server_with_watches_is_not_polled() {
@@ -80,12 +60,12 @@ class WatchTest {
         assertThat(watch.since).isNull();
         assertThat(rig.ended(rig.client.readyAsync())).isFalse();
 
-        send(rig, watch, snapshot("t1", ONE, STOCK));
+        watch.sends(snapshot("t1", ONE, STOCK));
         assertThat(rig.ended(rig.client.readyAsync())).isTrue();
         assertThat(rig.client.isWatching()).isTrue();
         assertThat(rig.client.directory().applicationNames()).containsExactly("ORDERS", "STOCK");
 
-        advance(rig, watch, Duration.ofHours(1));
+        watch.beats(Duration.ofHours(1));
         assertThat(rig.servers.takeRequests()).isEmpty();
         assertThat(rig.servers.takeWatches()).isEmpty();
         assertThat(rig.client.freshness()).isEqualTo(new Freshness(Freshness.Source.SERVER, false, Duration.ZERO));
@@ -98,7 +78,7 @@ class WatchTest {
         ClientRig rig = rig("a");
         List<Boolean> watching = new ArrayList<>();
         var unused = rig.client.readyAsync().thenRun(() -> watching.add(rig.client.isWatching()));
-        send(rig, only(rig), snapshot("t1", ONE));
+        only(rig,  snapshot("t1", ONE));
         assertThat(watching).containsExactly(true);
     }
 
@@ -109,12 +89,12 @@ class WatchTest {
         List<List<Instance>> received = new ArrayList<>();
         rig.client.listen("ORDERS", received::add);
 
-        send(rig, watch, shown("t2", TWO));
+        watch.sends(shown("t2", TWO));
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
         Instance down = ONE.withStatus(InstanceStatus.OUT_OF_SERVICE).withLastDirtyTimestamp(7);
-        send(rig, watch, shown("t3", down));
+        watch.sends(shown("t3", down));
         assertThat(rig.client.application("ORDERS")).containsExactly(TWO);
-        send(rig, watch, gone("t4", STOCK, ONE), gone("t5", up("NONE", "n")));
+        watch.sends(gone("t4", STOCK, ONE), gone("t5", up("NONE", "n")));
         assertThat(rig.client.directory().size()).isEqualTo(1);
         assertThat(received).containsExactly(List.of(ONE), List.of(ONE, TWO), List.of(TWO));
         assertThat(rig.client.counts().watchedChanges()).isEqualTo(4);
@@ -126,7 +106,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1"));
         List<List<Instance>> received = new ArrayList<>();
         rig.client.listen("ORDERS", received::add);
-        send(rig, watch, shown("t2", ONE), shown("t3", TWO), gone("t4", ONE), shown("t5", ONE));
+        watch.sends(shown("t2", ONE), shown("t3", TWO), gone("t4", ONE), shown("t5", ONE));
         assertThat(received).containsExactly(List.of(), List.of(TWO, ONE));
     }
 
@@ -158,7 +138,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE, TWO));
         assertThat(rig.client.isWatching()).isTrue();
         rig.servers.takeRequests();
-        advance(rig, watch, Duration.ofMinutes(5));
+        watch.beats(Duration.ofMinutes(5));
         assertThat(rig.servers.takeRequests()).isEmpty();
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
     }
@@ -191,7 +171,7 @@ class WatchTest {
                 });
         List<ScriptedServers.Watch> asked = mixed.servers.takeWatches();
         assertThat(asked).hasSize(2);
-        send(mixed, asked.get(1), snapshot("t1", ONE));
+        asked.get(1).sends(snapshot("t1", ONE));
         assertThat(mixed.client.isWatching()).isTrue();
         assertThat(mixed.servers.takeRequests()).isEmpty();
     }
@@ -209,7 +189,7 @@ class WatchTest {
             assertThat(other.host).isNotEqualTo(watch.host);
             assertThat(other.since).isEqualTo("t2");
             assertThat(rig.client.isWatching()).isFalse();
-            send(rig, other, gone("t3", ONE), BEAT);
+            other.sends(gone("t3", ONE), BEAT);
 
             assertThat(rig.client.isWatching()).isTrue();
             assertThat(rig.client.application("ORDERS")).containsExactly(TWO);
@@ -225,8 +205,8 @@ class WatchTest {
         ClientRig rig = rig("a", "b");
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE), LOST);
         rig.advance(Duration.ofMillis(200));
-        send(rig, rig.servers.newestWatch(), shown("t1"));
-        send(rig, watch, gone("t9", ONE), LOST);
+        rig.servers.newestWatch().sends(shown("t1"));
+        watch.sends(gone("t9", ONE), LOST);
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE);
         assertThat(rig.client.isWatching()).isTrue();
     }
@@ -237,7 +217,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
         String other = watch.host.equals("a") ? "b" : "a";
         rig.servers.answerWatches(other, new WatchSignal.Refused(400, null));
-        send(rig, watch, LOST);
+        watch.sends(LOST);
         rig.advance(Duration.ofMillis(200));
 
         List<ScriptedServers.Watch> asked = rig.servers.takeWatches();
@@ -276,7 +256,7 @@ class WatchTest {
         ClientRig rig = rig("a", "b");
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
         rig.advance(Duration.ofSeconds(24));
-        send(rig, watch, new WatchSignal.Heard());
+        watch.sends(new WatchSignal.Heard());
         rig.advance(Duration.ofSeconds(24));
         assertThat(watch.closed).isFalse();
 
@@ -293,20 +273,20 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
         Directory before = rig.client.directory();
 
-        send(rig, watch, part(TWO), BEAT, part(STOCK));
+        watch.sends(part(TWO), BEAT, part(STOCK));
         assertThat(rig.client.directory()).isSameAs(before);
-        send(rig, watch, LOST);
+        watch.sends(LOST);
         assertThat(rig.client.directory()).isSameAs(before);
         rig.advance(Duration.ofMillis(200));
 
         ScriptedServers.Watch other = only(rig);
         assertThat(other.since).isEqualTo("t1");
-        send(rig, other, part(TWO), shown(null, up("ORDERS", "o-3")), part(STOCK), gone(null, TWO));
+        other.sends(part(TWO), shown(null, up("ORDERS", "o-3")), part(STOCK), gone(null, TWO));
         assertThat(rig.client.directory()).isSameAs(before);
-        send(rig, other, snapshot("t5"));
+        other.sends(snapshot("t5"));
         assertThat(rig.client.directory().applicationNames()).containsExactly("ORDERS", "STOCK");
         assertThat(rig.client.application("ORDERS")).extracting(Instance::id).containsExactly("o-3");
-        send(rig, other, LOST);
+        other.sends(LOST);
         rig.advance(Duration.ofSeconds(1));
         assertThat(only(rig).since).isEqualTo("t5");
     }
@@ -315,7 +295,7 @@ class WatchTest {
     void changes_before_an_incomplete_snapshot_are_kept() {
         ClientRig rig = rig("a");
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
-        send(rig, watch, shown("t2", TWO), part(ONE), LOST);
+        watch.sends(shown("t2", TWO), part(ONE), LOST);
         rig.advance(Duration.ofSeconds(1));
         assertThat(only(rig).since).isEqualTo("t2");
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
@@ -326,7 +306,7 @@ class WatchTest {
         ClientRig rig = rig("a", "b");
         ScriptedServers.Watch watch = only(rig);
         for (int i = 0; i < 4; i++) {
-            send(rig, watch, part(ONE), BEAT);
+            watch.sends(part(ONE), BEAT);
             rig.advance(Duration.ofSeconds(10));
         }
         assertThat(watch.closed).isTrue();
@@ -360,7 +340,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
         rig.servers.answerWatches("a", LOST);
         rig.servers.list("a", ONE, TWO);
-        send(rig, watch, LOST);
+        watch.sends(LOST);
         assertThat(rig.servers.takeRequests()).isEmpty();
 
         rig.advance(Duration.ofSeconds(30));
@@ -372,12 +352,12 @@ class WatchTest {
         rig.advance(Duration.ofSeconds(30));
         ScriptedServers.Watch again = only(rig);
         assertThat(again.since).isEqualTo("t1");
-        send(rig, again, BEAT);
+        again.sends(BEAT);
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
         rig.servers.takeRequests();
-        send(rig, again, shown("t2", TWO), shown("t3", STOCK));
+        again.sends(shown("t2", TWO), shown("t3", STOCK));
         assertThat(rig.client.directory().size()).isEqualTo(3);
-        advance(rig, again, Duration.ofMinutes(2));
+        again.beats(Duration.ofMinutes(2));
         assertThat(rig.servers.takeRequests()).isEmpty();
     }
 
@@ -387,7 +367,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
         rig.servers.answerWatches("a", LOST);
         rig.servers.list("a", ONE, TWO, STOCK);
-        send(rig, watch, LOST);
+        watch.sends(LOST);
         rig.advance(Duration.ofSeconds(30));
         rig.servers.answerWatches("a", OPENED);
         rig.servers.takeWatches();
@@ -399,7 +379,7 @@ class WatchTest {
         assertThat(rig.client.directory()).isSameAs(polled);
         assertThat(rig.client.isWatching()).isFalse();
 
-        send(rig, again, shown("t3", TWO));
+        again.sends(shown("t3", TWO));
         assertThat(rig.client.directory().size()).isEqualTo(3);
         assertThat(rig.client.isWatching()).isTrue();
     }
@@ -414,7 +394,7 @@ class WatchTest {
 
         ScriptedServers.Watch next = only(rig);
         assertThat(next.since).isEqualTo("t2");
-        send(rig, next, shown("t3", TWO));
+        next.sends(shown("t3", TWO));
         assertThat(rig.client.directory().applicationNames()).containsExactly("ORDERS", "STOCK");
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE, TWO);
     }
@@ -426,7 +406,7 @@ class WatchTest {
         rig.advance(Duration.ofSeconds(2));
         ScriptedServers.Watch other = only(rig, BEAT);
         assertThat(rig.client.freshness().age()).isEqualTo(Duration.ofSeconds(2));
-        send(rig, other, shown("t1"));
+        other.sends(shown("t1"));
         assertThat(rig.client.freshness()).isEqualTo(new Freshness(Freshness.Source.SERVER, false, Duration.ZERO));
     }
 
@@ -435,7 +415,7 @@ class WatchTest {
         ClientRig rig = rig("a");
         ScriptedServers.Watch watch = only(rig);
         rig.servers.answerWatches("a", LOST);
-        send(rig, watch, snapshot("t1", ONE), LOST);
+        watch.sends(snapshot("t1", ONE), LOST);
         rig.advance(Duration.ofMinutes(11));
         rig.servers.takeWatches();
         rig.advance(Duration.ofMinutes(1));
@@ -464,7 +444,7 @@ class WatchTest {
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE), LOST);
         rig.advance(Duration.ofMillis(200));
         ScriptedServers.Watch other = only(rig, shown("t1"));
-        advance(rig, other, Duration.ofMinutes(6));
+        other.beats(Duration.ofMinutes(6));
 
         ScriptedServers.Watch home = rig.servers.takeWatches().get(0);
         assertThat(home.host).isEqualTo(watch.host);
@@ -483,10 +463,9 @@ class WatchTest {
     void close_ends_the_stream_and_every_timer() {
         ClientRig rig = rig("a");
         ScriptedServers.Watch watch = only(rig, snapshot("t1", ONE));
-        rig.client.closeAsync();
-        rig.loop.settle();
+        rig.close();
         assertThat(watch.closed).isTrue();
-        send(rig, watch, gone("t2", ONE));
+        watch.sends(gone("t2", ONE));
         rig.advance(Duration.ofHours(1));
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE);
         assertThat(rig.servers.takeWatches()).isEmpty();

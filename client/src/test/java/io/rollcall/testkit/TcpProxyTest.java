@@ -17,21 +17,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the proxy that the cluster tests use. */
 class TcpProxyTest {
-    private static final int SHORT_MILLIS = 300;
+    private static final int SHORT_MILLIS = 100;
+    private static final int LONG_MILLIS = (int) Eventually.PATIENCE.toMillis();
 
-    private final ServerSocket echo = listen();
-    private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
+private final ServerSocket echo = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
 
-    private static ServerSocket listen() {
-        try {
-            return new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-        } catch (IOException failed) {
-            throw new java.io.UncheckedIOException(failed);
-        }
-    }
-
-    @BeforeEach
-    void echo() {
+TcpProxyTest() throws IOException {
         Thread thread = new Thread(() -> {
             while (!echo.isClosed()) {
                 try (Socket socket = echo.accept()) {
@@ -53,7 +45,7 @@ class TcpProxyTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
-        socket.setSoTimeout(5_000);
+        socket.setSoTimeout(LONG_MILLIS);
         return socket;
     }
 
@@ -61,15 +53,19 @@ class TcpProxyTest {
         socket.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String hear(Socket socket, int length) throws IOException {
+    private static void assertEchoes(Socket socket) throws IOException {
+say(socket, "hello");
+assertThat(hear(socket, 5)).isEqualTo("hello");
+}
+
+private static String hear(Socket socket, int length) throws IOException {
         return new String(socket.getInputStream().readNBytes(length), StandardCharsets.UTF_8);
     }
 
     @Test
     void data_passes_in_both_directions_and_so_does_the_end_of_the_connection() throws IOException {
         try (Socket socket = connect()) {
-            say(socket, "hello");
-            assertThat(hear(socket, 5)).isEqualTo("hello");
+            assertEchoes(socket);
             socket.shutdownOutput();
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
@@ -86,7 +82,7 @@ class TcpProxyTest {
                 assertThatThrownBy(() -> hear(socket, 5)).isInstanceOf(SocketTimeoutException.class);
 
                 proxy.heal();
-                socket.setSoTimeout(5_000);
+                socket.setSoTimeout(LONG_MILLIS);
                 assertThat(hear(socket, 5)).isEqualTo("hello");
             }
         }
@@ -97,8 +93,7 @@ class TcpProxyTest {
         proxy.delay(TcpProxy.Way.BACK, Duration.ofMillis(SHORT_MILLIS));
         try (Socket socket = connect()) {
             long before = System.nanoTime();
-            say(socket, "hello");
-            assertThat(hear(socket, 5)).isEqualTo("hello");
+            assertEchoes(socket);
             assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(SHORT_MILLIS - 1));
         }
     }
@@ -106,22 +101,19 @@ class TcpProxyTest {
     @Test
     void after_a_reset_a_new_connection_succeeds() throws IOException {
         try (Socket socket = connect()) {
-            say(socket, "hello");
-            assertThat(hear(socket, 5)).isEqualTo("hello");
+            assertEchoes(socket);
             proxy.reset();
             assertThatThrownBy(() -> hear(socket, 5)).isInstanceOf(SocketException.class);
         }
         try (Socket socket = connect()) {
-            say(socket, "again");
-            assertThat(hear(socket, 5)).isEqualTo("again");
+            assertEchoes(socket);
         }
     }
 
     @Test
     void a_cut_ends_all_connections_and_refuses_new_ones_until_the_repair() throws IOException {
         Socket before = connect();
-        say(before, "hello");
-        assertThat(hear(before, 5)).isEqualTo("hello");
+        assertEchoes(before);
         proxy.cut();
         assertThatThrownBy(() -> hear(before, 5)).isInstanceOf(SocketException.class);
         assertThatThrownBy(() -> {
@@ -135,8 +127,7 @@ class TcpProxyTest {
 
         proxy.heal();
         try (Socket socket = connect()) {
-            say(socket, "again");
-            assertThat(hear(socket, 5)).isEqualTo("again");
+            assertEchoes(socket);
         }
     }
 }

@@ -30,7 +30,11 @@ class IdentityFilesTest {
         this.authority = TestAuthority.create(folder, "authority");
     }
 
-    private static void replace(Path file, Path by) throws IOException {
+    private static String subject(IdentityFiles files) {
+return files.chain().get(0).getSubjectX500Principal().getName();
+}
+
+private static void replace(Path file, Path by) throws IOException {
         Files.copy(by, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -52,7 +56,7 @@ class IdentityFilesTest {
         replace(used.key(), next.key());
         files.refresh();
         assertThat(files.chain()).isNotEqualTo(first);
-        assertThat(files.chain().get(0).getSubjectX500Principal().getName()).isEqualTo("CN=next");
+        assertThat(subject(files)).isEqualTo("CN=next");
     }
 
     @Test
@@ -68,7 +72,7 @@ class IdentityFilesTest {
             replace(certificate, next.certificate());
             files.refresh();
 
-            assertThat(files.chain().get(0).getSubjectX500Principal().getName()).isEqualTo("CN=valid");
+            assertThat(subject(files)).isEqualTo("CN=valid");
         }
         assertThat(files.inUse().refusal().orElseThrow()).startsWith(certificate + " has a certificate that ended at ");
 
@@ -90,11 +94,7 @@ class IdentityFilesTest {
                         + Files.readString(own.certificate()),
                 StandardCharsets.UTF_16LE);
 
-        assertThat(IdentityFiles.open(own.key(), reversed)
-                        .chain()
-                        .get(0)
-                        .getSubjectX500Principal()
-                        .getName())
+        assertThat(subject(IdentityFiles.open(own.key(), reversed)))
                 .isEqualTo("CN=own");
     }
 

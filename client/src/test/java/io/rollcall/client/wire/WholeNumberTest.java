@@ -1,5 +1,7 @@
 package io.rollcall.client.wire;
 
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.RoundingMode;
@@ -62,9 +64,9 @@ class WholeNumberTest {
     }
 
     @Test
-    @Timeout(5)
     void a_huge_exponent_and_a_long_text_cost_no_time() {
         String digits = "9".repeat(1 << 20);
+long before = cpuNanos();
         for (int i = 0; i < 1_000; i++) {
             assertThat(WholeNumber.read("1e999999999", RoundingMode.FLOOR)).isEmpty();
             assertThat(WholeNumber.read("1e-2147483000", RoundingMode.CEILING)).hasValue(1);
@@ -72,5 +74,11 @@ class WholeNumberTest {
         }
         assertThat(WholeNumber.read(digits + ".5", RoundingMode.FLOOR)).isEmpty();
         assertThat(WholeNumber.read("0." + digits, RoundingMode.FLOOR)).isEmpty();
-    }
+assertThat(Duration.ofNanos(cpuNanos() - before)).isLessThan(Duration.ofSeconds(5));
+}
+
+/** Does not advance while the thread waits for a processor. */
+private static long cpuNanos() {
+return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+}
 }

@@ -195,7 +195,6 @@ class BalancedCallsIT {
             registry.register(far.inZone("stock", "b"));
             try (ConfigurableApplicationContext caller = ExampleApplication.startOrders(
                     registry.url(),
-                    arguments -> {},
                     "spring.cloud.rollcall.instance.register=false",
                     "spring.cloud.rollcall.zone=a")) {
                 RestClient http = caller.getBean("restClients", RestClient.Builder.class)
@@ -233,7 +232,7 @@ class BalancedCallsIT {
     void a_clean_stop_fails_no_call(TestRegistry registry) {
         try (ExampleInstance one = ExampleInstance.answering()) {
             registry.register("orders", one.port());
-            ConfigurableApplicationContext stopping = ExampleApplication.startOrders(registry.url(), arguments -> {});
+            ConfigurableApplicationContext stopping = ExampleApplication.startOrders(registry.url());
             registry.await(
                     "orders",
                     instances -> instances.size() == 2

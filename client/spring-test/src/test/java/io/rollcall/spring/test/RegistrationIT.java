@@ -1,5 +1,6 @@
 package io.rollcall.spring.test;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.STARTING;
 import static io.rollcall.client.model.InstanceStatus.UP;
@@ -64,7 +65,15 @@ class RegistrationIT {
         awaitOrders();
     }
 
-    private void refreshMetadata(ConfigurableApplicationContext orders, String key, String value) {
+    /** @param ownDrain whether the entry is what the starter leaves if its process is killed while it drains */
+private Instance leaveOutOfService(String id, boolean ownDrain) {
+Instance killed = Instances.up("ORDERS", id).withMetadata(ownDrain ? Map.of("rollcall.stopping", "true") : Map.of());
+server.post("eureka/apps/ORDERS", InstanceBody.of(killed));
+server.put("eureka/apps/ORDERS/" + id + "/status?value=OUT_OF_SERVICE");
+return killed;
+}
+
+private void refreshMetadata(ConfigurableApplicationContext orders, String key, String value) {
         TestPropertyValues.of("spring.cloud.rollcall.instance.metadata." + key + "=" + value)
                 .applyTo(orders);
         orders.publishEvent(new RefreshScopeRefreshedEvent());
@@ -98,17 +107,13 @@ class RegistrationIT {
         awaitOrders();
     }
 
-    /** The first entry is what the starter leaves if its process is killed while it drains. */
     @Test
     void a_restart_ends_a_drain_of_the_application_and_not_of_an_operator() {
         try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
-                registry.url(), arguments -> {}, "spring.cloud.rollcall.instance.id=killed")) {
+                registry.url(), "spring.cloud.rollcall.instance.id=killed")) {
             for (boolean ownDrain : new boolean[] {true, false}) {
                 orders.stop();
-                Instance killed = Instances.up("ORDERS", "killed")
-                        .withMetadata(ownDrain ? Map.of("rollcall.stopping", "true") : Map.of());
-                server.post("eureka/apps/ORDERS", InstanceBody.of(killed));
-                server.put("eureka/apps/ORDERS/killed/status?value=OUT_OF_SERVICE");
+                Instance killed = leaveOutOfService("killed", ownDrain);
                 // The restart decides by what the application itself knows of the registry.
                 RegistryClient client = orders.getBean(RegistryClient.class);
                 Eventually.until(() -> client.directory()
@@ -134,7 +139,7 @@ class RegistrationIT {
         String id = "spring.cloud.rollcall.instance.id=taken-out";
         String status = "eureka/apps/ORDERS/taken-out/status?value=";
         try (ConfigurableApplicationContext orders =
-                ExampleApplication.startOrders(registry.url(), arguments -> {}, id)) {
+                ExampleApplication.startOrders(registry.url(), id)) {
             awaitOrders(UP);
             server.put(status + "OUT_OF_SERVICE");
             // The stop decides by what the application itself knows of the registry.
@@ -144,7 +149,7 @@ class RegistrationIT {
         awaitOrders(OUT_OF_SERVICE);
 
         try (ConfigurableApplicationContext orders =
-                ExampleApplication.startOrders(registry.url(), arguments -> {}, id)) {
+                ExampleApplication.startOrders(registry.url(), id)) {
             refreshMetadata(orders, "run", "second");
             awaitOrders(OUT_OF_SERVICE);
             server.delete(status + "UP");
@@ -159,10 +164,7 @@ class RegistrationIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_restart_without_a_registry_ends_its_own_drain_later(boolean ownDrain) {
-        Instance killed = Instances.up("ORDERS", "alone-" + ownDrain)
-                .withMetadata(ownDrain ? Map.of("rollcall.stopping", "true") : Map.of());
-        server.post("eureka/apps/ORDERS", InstanceBody.of(killed));
-        server.put("eureka/apps/ORDERS/" + killed.id() + "/status?value=OUT_OF_SERVICE");
+        Instance killed = leaveOutOfService("alone-" + ownDrain, ownDrain);
         awaitOrders(OUT_OF_SERVICE);
         AtomicBoolean refused = new AtomicBoolean();
         TcpProxy.Tap refusingOnce = (connection, way, piece) -> {
@@ -175,7 +177,6 @@ class RegistrationIT {
         try (TcpProxy proxy = new TcpProxy(0, refusingOnce);
                 ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                         "http://127.0.0.1:" + proxy.port() + "/eureka/",
-                        arguments -> {},
                         "spring.cloud.rollcall.start-timeout=100ms",
                         "spring.cloud.rollcall.instance.id=" + killed.id())) {
             proxy.leadTo(URI.create(registry.url()).getPort());
@@ -190,7 +191,6 @@ class RegistrationIT {
     void a_refresh_changes_the_servers_and_the_id(CapturedOutput log) {
         try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                 "http://127.0.0.1:" + Ports.free() + "/eureka/",
-                arguments -> {},
                 "spring.cloud.rollcall.start-timeout=0s")) {
             TestPropertyValues.of("spring.cloud.rollcall.servers=" + registry.url(), "spring.cloud.rollcall.order=1")
                     .applyTo(orders);
@@ -214,7 +214,6 @@ class RegistrationIT {
             registry.register("configserver", config.port());
             try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                     registry.url(),
-                    arguments -> {},
                     "spring.main.web-application-type=none",
                     "spring.config.import=configserver:",
                     "spring.cloud.config.discovery.enabled=true",
@@ -230,7 +229,6 @@ class RegistrationIT {
     void an_application_with_the_netflix_client_registers_once() {
         try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                 registry.url(),
-                arguments -> {},
                 "eureka.client.enabled=true",
                 "eureka.client.service-url.defaultZone=" + registry.url())) {
             awaitOrders(UP);
@@ -244,13 +242,13 @@ class RegistrationIT {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                     "http://127.0.0.1:" + silent.getLocalPort() + "/eureka/",
-                    arguments -> {},
-                    "spring.cloud.rollcall.start-timeout=100ms");
-            assertThat(log).contains("no registry answered within 100 ms");
-            long start = System.nanoTime();
-            orders.close();
-            // Without a limit, the registration and its end would wait 8 s each.
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
+                    "spring.cloud.rollcall.start-timeout=100ms",
+// A stop that waits for the registry would outlast the test.
+"spring.cloud.rollcall.request-timeout=1h",
+"spring.lifecycle.timeout-per-shutdown-phase=1h");
+assertThat(log).contains("no registry answered within 100 ms");
+
+assertTimeoutPreemptively(Eventually.PATIENCE, orders::close);
         }
     }
 }

@@ -68,13 +68,10 @@ class HttpTransportTest {
     private static final Applications REGISTRY = full(up("ORDERS", "o-1"), up("STOCK", "s-1"));
     private static final int MAX_BODY = 64 << 10;
 
-    /** Timeout for requests that must succeed, even on a loaded machine. Timeouts that must fire are {@link #SHORT}. */
-    private static final Duration PATIENT = Duration.ofMinutes(1);
+    /** Timeout for requests that must succeed, even on a loaded machine. */
+private static final Duration PATIENT = Duration.ofMinutes(1);
 
-    private static final Duration SHORT = Duration.ofMillis(400);
-
-    private final ClientEnvironment environment = RealEnvironment.open(settings("", PATIENT));
-    private final ClientEnvironment hasty = RealEnvironment.open(settings("", SHORT));
+private final ClientEnvironment environment = RealEnvironment.open(settings("", PATIENT));
 
     @BeforeAll
     static void listen() {
@@ -89,13 +86,11 @@ class HttpTransportTest {
     @AfterEach
     void close() {
         environment.closing().run();
-        hasty.closing().run();
     }
 
     private static ClientSettings settings(String userInfo, Duration timeout) {
-        int port = server.isRunning() ? server.port() : 1;
         return ClientSettings.builder()
-                .server("http://" + userInfo + "127.0.0.1:" + port + "/eureka")
+                .server("http://" + userInfo + "127.0.0.1:" + server.port() + "/eureka")
                 .connectTimeout(PATIENT)
                 .requestTimeout(timeout)
                 .fetchTimeout(timeout)
@@ -103,13 +98,14 @@ class HttpTransportTest {
                 .build();
     }
 
-    private RegistryReply send(RegistryRequest request) {
-        return send(settings("", PATIENT).servers().get(0), request);
+    private static ServerAddress at(int port) {
+return ServerAddress.parse("http://127.0.0.1:" + port + "/", "");
+}
+
+private RegistryReply send(RegistryRequest request) {
+        return send(environment, settings("", PATIENT).servers().get(0), request);
     }
 
-    private RegistryReply send(ServerAddress address, RegistryRequest request) {
-        return send(environment, address, request);
-    }
 
     private static RegistryReply send(ClientEnvironment by, ServerAddress address, RegistryRequest request) {
         CompletableFuture<RegistryReply> reply = new CompletableFuture<>();
@@ -211,7 +207,7 @@ class HttpTransportTest {
     void credentials_are_sent_as_basic_authorization_only() {
         answers(aResponse().withStatus(200).withFault(Fault.EMPTY_RESPONSE));
         ServerAddress secured = settings("ann:s3cret@", PATIENT).servers().get(0);
-        assertThat(send(secured, FETCH).toString()).doesNotContain("s3cret").doesNotContain("YW5u");
+        assertThat(send(environment, secured, FETCH).toString()).doesNotContain("s3cret").doesNotContain("YW5u");
         // ann:s3cret
         server.verify(getRequestedFor(urlEqualTo("/eureka/apps"))
                 .withHeader("Authorization", equalTo("Basic YW5uOnMzY3JldA==")));
@@ -314,18 +310,20 @@ class HttpTransportTest {
     }
 
     @Test
-    void a_closed_port_is_no_answer() throws IOException {
-        int port = Ports.free();
-        assertThat(send(ServerAddress.parse("http://127.0.0.1:" + port + "/", ""), RENEW))
+    void a_closed_port_is_no_answer() {
+        assertThat(send(environment, at(Ports.free()), RENEW))
                 .isInstanceOf(RegistryReply.Unreachable.class);
     }
 
     @Test
-    void a_missing_answer_times_out() {
-        answers(ok(json(REGISTRY)).withFixedDelay(3_000));
-        ServerAddress slow = settings("", SHORT).servers().get(0);
-        assertThat(send(hasty, slow, FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
-        assertThat(send(hasty, slow, RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
+    void a_missing_answer_times_out() throws IOException {
+ClientEnvironment hasty = RealEnvironment.open(settings("", Duration.ofMillis(100)));
+try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+assertThat(send(hasty, at(silent.getLocalPort()), FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
+assertThat(send(hasty, at(silent.getLocalPort()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
+} finally {
+hasty.closing().run();
+}
     }
 
     @Test
@@ -335,7 +333,7 @@ class HttpTransportTest {
                 .isInstanceOfSatisfying(RegistryReply.Unreachable.class, reply -> assertThat(reply.reason())
                         .contains("more than " + MAX_BODY));
 
-        byte[] bomb = new byte[8 << 20];
+        byte[] bomb = new byte[16 * MAX_BODY];
         Arrays.fill(bomb, (byte) ' ');
         System.arraycopy(json(REGISTRY), 0, bomb, 0, 1);
         byte[] zipped = Gzip.pack(bomb);
@@ -348,7 +346,7 @@ class HttpTransportTest {
 
     @Test
     void trailing_bytes_count_towards_the_limit() {
-        byte[] tail = Arrays.copyOf(json(REGISTRY), 8 << 20);
+        byte[] tail = Arrays.copyOf(json(REGISTRY), 16 * MAX_BODY);
         answers(packed(Gzip.pack(tail)));
         assertThat(send(FETCH)).isInstanceOf(RegistryReply.Unreadable.class);
     }
@@ -361,7 +359,6 @@ class HttpTransportTest {
             Thread slowServer = new Thread(() -> sendSlowly(listening, sending, hungUp));
             slowServer.setDaemon(true);
             slowServer.start();
-            ServerAddress address = ServerAddress.parse("http://127.0.0.1:" + listening.getLocalPort() + "/", "");
 
             // In real time, the timeout for the head might come first on a busy machine.
             ManualLoop loop = new ManualLoop();
@@ -372,7 +369,7 @@ class HttpTransportTest {
                             loop,
                             settings("", PATIENT).calls(),
                             MAX_BODY)
-                    .send(address, FETCH, answer::complete);
+                    .send(at(listening.getLocalPort()), FETCH, answer::complete);
             assertThat(sending).succeedsWithin(PATIENT);
 
             loop.advance(PATIENT);

@@ -1,5 +1,6 @@
 package io.rollcall.client.internal.http;
 
+import static io.rollcall.client.wire.EurekaJson.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,17 +23,14 @@ class RollcallJsonTest {
 
     private static final String UNUSABLE = "{\"instanceId\":\"o-2\",\"app\":\"ORDERS\",\"port\":7}";
 
-    private static byte[] bytes(String json) {
-        return json.getBytes(StandardCharsets.UTF_8);
-    }
 
     @Test
     void a_part_of_a_snapshot_has_instances_and_a_completion_flag() {
         WatchSignal.Snapshot part = RollcallJson.readSnapshot(
-                bytes("{\"more\":{},\"instances\":[" + ONE + "," + UNUSABLE + "],\"complete\":true}"), null);
+                utf8("{\"more\":{},\"instances\":[" + ONE + "," + UNUSABLE + "],\"complete\":true}"), null);
         assertThat(part.complete()).isTrue();
         assertThat(part.instances()).extracting(one -> one.key().toString()).containsExactly("ORDERS/o-1");
-        assertThat(RollcallJson.readSnapshot(bytes("{\"complete\":false}"), null)
+        assertThat(RollcallJson.readSnapshot(utf8("{\"complete\":false}"), null)
                         .instances())
                 .isEmpty();
     }
@@ -40,7 +38,7 @@ class RollcallJsonTest {
     @Test
     void a_change_has_the_new_state_or_a_removal() {
         WatchSignal.Changes part = RollcallJson.readChanges(
-                bytes("{\"changes\":[{\"instance\":" + ONE
+                utf8("{\"changes\":[{\"instance\":" + ONE
                         + ",\"action\":\"ADDED\"},{\"action\":\"DELETED\",\"app\":\"orders\",\"id\":\"o-9\"},"
                         + "{\"action\":\"DELETED\",\"instance\":" + UNUSABLE + "},{\"action\":\"DELETED\",\"instance\":"
                         + ONE
@@ -57,19 +55,19 @@ class RollcallJsonTest {
 
     @Test
     void changes_can_be_incomplete() {
-        assertThat(RollcallJson.readChanges(bytes("{\"complete\":false,\"changes\":[]}"), null)
+        assertThat(RollcallJson.readChanges(utf8("{\"complete\":false,\"changes\":[]}"), null)
                         .complete())
                 .isFalse();
     }
 
     @Test
     void the_bye_event_and_the_answer_to_a_drain_are_read() {
-        assertThat(RollcallJson.readWhy(bytes("{\"why\":\"closing\\ndown\",\"x\":1}")))
+        assertThat(RollcallJson.readWhy(utf8("{\"why\":\"closing\\ndown\",\"x\":1}")))
                 .isEqualTo("closing?down");
-        assertThat(RollcallJson.readWhy(bytes("{}"))).isEmpty();
+        assertThat(RollcallJson.readWhy(utf8("{}"))).isEmpty();
         assertThat(
                         RollcallJson.readDrained(
-                                bytes(
+                                utf8(
                                         """
                         {"complete":false,"watchers":7,"behind":1,"pollers":2,"slowestPollMillis":30500,"later":{},"nodes":[
                          {"name":"a","state":"TOLD","watchers":7},{"name":"b","state":"UNANSWERED"}]}""")))
@@ -80,7 +78,7 @@ class RollcallJsonTest {
     void invalid_documents_are_rejected() {
         for (String json :
                 List.of("", "[]", "{", "{\"complete\":1}", "{\"instances\":[1],\"complete\":true}", "{} {}")) {
-            assertThatThrownBy(() -> RollcallJson.readSnapshot(bytes(json), null))
+            assertThatThrownBy(() -> RollcallJson.readSnapshot(utf8(json), null))
                     .as(json)
                     .isInstanceOf(MalformedDocumentException.class);
         }
@@ -90,13 +88,13 @@ class RollcallJsonTest {
                 "{\"changes\":[{\"action\":\"DELETED\",\"app\":\"A\"}]}",
                 "{\"changes\":[7]}",
                 "{\"changes\":7}")) {
-            assertThatThrownBy(() -> RollcallJson.readChanges(bytes(json), null))
+            assertThatThrownBy(() -> RollcallJson.readChanges(utf8(json), null))
                     .as(json)
                     .isInstanceOf(MalformedDocumentException.class);
         }
         for (String json : List.of(
                 "{\"watchers\":1}", "{\"complete\":true,\"nodes\":3}", "{\"complete\":true,\"watchers\":\"x\"}")) {
-            assertThatThrownBy(() -> RollcallJson.readDrained(bytes(json)))
+            assertThatThrownBy(() -> RollcallJson.readDrained(utf8(json)))
                     .as(json)
                     .isInstanceOf(MalformedDocumentException.class);
         }

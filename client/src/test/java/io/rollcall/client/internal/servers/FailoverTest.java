@@ -185,8 +185,7 @@ class FailoverTest {
     void an_unknown_lease_is_not_a_server_failure() {
         ClientRig rig = rig(3);
         String home = hosts(rig).get(0);
-        rig.servers.answer(
-                home, request -> request instanceof RegistryRequest.Renew ? new RegistryReply.Unknown() : ACCEPTED);
+        rig.servers.acceptAllBut(home, RegistryRequest.Renew.class, new RegistryReply.Unknown());
 
         rig.advance(Duration.ofSeconds(10));
 
