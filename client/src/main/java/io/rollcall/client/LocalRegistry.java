@@ -6,12 +6,8 @@ import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.Listeners;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
-import io.rollcall.client.model.Instance;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalRegistry {
     final Listeners listeners;
-final Changes changes;
-final RegistryWatcher watcher;
-private final boolean watches;
-private final RegistryCache cache;
-private final Poller poller;
+    final Changes changes;
+    final RegistryWatcher watcher;
+    private final boolean watches;
+    private final RegistryCache cache;
+    private final Poller poller;
     private final @Nullable PeriodicSnapshot snapshots;
 
     LocalRegistry(
@@ -48,7 +44,7 @@ private final Poller poller;
                 });
         poller = new Poller(cache, failover, settings, environment, events);
         watcher = new RegistryWatcher(cache, servers, poller, settings.calls(), environment, events);
-watches = lookUp.watch();
+        watches = lookUp.watch();
         Path file = lookUp.snapshot();
         snapshots = file == null
                 ? null
@@ -64,7 +60,11 @@ watches = lookUp.watch();
 
     /** Starts to read from servers. Completes when the registry is known, from disk or from a server. */
     CompletableFuture<Void> start() {
-        if (watches) { watcher.start(); } else { poller.resume(); }
+        if (watches) {
+            watcher.start();
+        } else {
+            poller.resume();
+        }
         if (snapshots != null) {
             snapshots.start();
         }
@@ -74,7 +74,6 @@ watches = lookUp.watch();
     RegistryCache.Known known() {
         return cache.known();
     }
-
 
     /** Polls now, unless a watch has sent everything anyway. */
     CompletableFuture<Void> refresh() {

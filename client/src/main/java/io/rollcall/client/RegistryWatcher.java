@@ -47,7 +47,7 @@ final class RegistryWatcher {
 
     private boolean everLive;
     /** False before {@link #start} and after {@link #stop}. */
-private boolean running;
+    private boolean running;
 
     private Loop.Timer reconnectTimer = () -> {};
     private Loop.Timer pollingTimer = () -> {};
@@ -70,7 +70,7 @@ private boolean running;
     }
 
     void start() {
-running = true;
+        running = true;
         resumePollingLater();
         connect();
     }

@@ -1,18 +1,16 @@
 package io.rollcall.client;
 
-import java.util.Objects;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.internal.EventCounter;
-import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.testkit.ManualLoop;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Flow;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;

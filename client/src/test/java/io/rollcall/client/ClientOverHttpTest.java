@@ -87,18 +87,23 @@ class ClientOverHttpTest {
     }
 
     private static ClientSettings.Builder settings() {
-        return ClientSettings.builder().instance(OWN).refreshInterval(Duration.ofMillis(100)).connectTimeout(LONG).requestTimeout(LONG).closeTimeout(LONG);
-}
+        return ClientSettings.builder()
+                .instance(OWN)
+                .refreshInterval(Duration.ofMillis(100))
+                .connectTimeout(LONG)
+                .requestTimeout(LONG)
+                .closeTimeout(LONG);
+    }
 
-private static RegistryClient ready() {
-return ready(settings().server(base(server)));
-}
+    private static RegistryClient ready() {
+        return ready(settings().server(base(server)));
+    }
 
-private static RegistryClient ready(ClientSettings.Builder settings) {
-RegistryClient client = RegistryClient.start(settings.build());
-client.awaitReady(LONG);
-return client;
-}
+    private static RegistryClient ready(ClientSettings.Builder settings) {
+        RegistryClient client = RegistryClient.start(settings.build());
+        client.awaitReady(LONG);
+        return client;
+    }
 
     /** The example in docs/java-client.md. */
     @Test
@@ -108,9 +113,9 @@ return client;
         ClientSettings settings = ClientSettings.builder()
                 .server(url)
                 .instance(Instance.of("SHOP", "shop-1", "localhost", "127.0.0.1", new Port(8080, true)))
-// Not in the example: a busy machine may need longer than the default.
-.closeTimeout(LONG)
-.build();
+                // Not in the example: a busy machine may need longer than the default.
+                .closeTimeout(LONG)
+                .build();
         try (RegistryClient client = RegistryClient.start(settings)) {
             client.awaitReady(LONG);
             Optional<Instance> orders = client.choose("ORDERS");
@@ -151,11 +156,13 @@ return client;
     void a_failing_server_has_no_effect_while_another_works() {
         broken.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(503)));
         ClientSettings.Builder near = settings().zone("near");
-// Without a quarantine, the fetch goes to the broken server even if the registration has already failed there.
-ClientSettings.Builder far = settings().zone("far").withoutWatch().quarantine(new Backoff(Duration.ofNanos(1), Duration.ofNanos(1)));
+        // Without a quarantine, the fetch goes to the broken server even if the registration has already failed there.
+        ClientSettings.Builder far =
+                settings().zone("far").withoutWatch().quarantine(new Backoff(Duration.ofNanos(1), Duration.ofNanos(1)));
 
-for (ClientSettings.Builder each : List.of(near, far)) {
-try (RegistryClient client = ready(each.serverOfZone("near", base(server)).serverOfZone("far", base(broken)))) {
+        for (ClientSettings.Builder each : List.of(near, far)) {
+            try (RegistryClient client =
+                    ready(each.serverOfZone("near", base(server)).serverOfZone("far", base(broken)))) {
                 assertThat(client.application("ORDERS")).hasSize(2);
             }
         }

@@ -1,12 +1,12 @@
 package io.rollcall.client;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** A client with virtual time and scripted servers. */
 public final class ClientRig {
@@ -20,7 +20,7 @@ public final class ClientRig {
     }
 
     /** @param preparation runs before the client starts */
-public ClientRig(ClientSettings.Builder settings, Consumer<ScriptedServers> preparation, long seed) {
+    public ClientRig(ClientSettings.Builder settings, Consumer<ScriptedServers> preparation, long seed) {
         preparation.accept(servers);
         SplittableRandom random = new SplittableRandom(seed);
         client = RegistryClient.start(
@@ -44,21 +44,21 @@ public ClientRig(ClientSettings.Builder settings, Consumer<ScriptedServers> prep
     }
 
     /** Runs all tasks that need no further time, and returns the stage. */
-<T> CompletableFuture<T> settled(CompletionStage<T> stage) {
-loop.settle();
-return stage.toCompletableFuture();
-}
+    <T> CompletableFuture<T> settled(CompletionStage<T> stage) {
+        loop.settle();
+        return stage.toCompletableFuture();
+    }
 
-boolean ended(CompletionStage<Void> stage) {
-return settled(stage).isDone();
-}
+    boolean ended(CompletionStage<Void> stage) {
+        return settled(stage).isDone();
+    }
 
-boolean failed(CompletionStage<Void> stage) {
-return settled(stage).isCompletedExceptionally();
-}
+    boolean failed(CompletionStage<Void> stage) {
+        return settled(stage).isCompletedExceptionally();
+    }
 
-void close() {
-client.closeAsync();
-loop.settle();
-}
+    void close() {
+        client.closeAsync();
+        loop.settle();
+    }
 }

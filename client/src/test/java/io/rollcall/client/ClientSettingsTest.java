@@ -3,7 +3,6 @@ package io.rollcall.client;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.internal.http.HttpTransport;
 import java.net.URI;
@@ -15,13 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Validation of settings, and that credentials never appear in messages. */
 class ClientSettingsTest {
-private static ClientSettings.Builder valid() {
-return ClientSettings.builder().server("http://a/");
-}
+    private static ClientSettings.Builder valid() {
+        return ClientSettings.builder().server("http://a/");
+    }
 
-private static void assertRejected(ClientSettings.Builder settings, String why) {
-assertThatIllegalArgumentException().isThrownBy(settings::build).withMessageContaining(why);
-}
+    private static void assertRejected(ClientSettings.Builder settings, String why) {
+        assertThatIllegalArgumentException().isThrownBy(settings::build).withMessageContaining(why);
+    }
 
     @Test
     void a_missing_final_slash_is_added() {
@@ -108,12 +107,12 @@ assertThatIllegalArgumentException().isThrownBy(settings::build).withMessageCont
 
     @Test
     void invalid_settings_are_rejected() {
-assertRejected(ClientSettings.builder(), "no server");
-assertRejected(valid().server("http://a"), "twice");
-assertRejected(valid().instance(up("SHOP", "a/b")), "instanceId");
-assertRejected(valid().refreshInterval(Duration.ZERO), "refreshInterval");
-assertRejected(valid().fetchTimeout(Duration.ofSeconds(-1)), "fetchTimeout");
-assertRejected(valid().maxBodyBytes(0), "maxBodyBytes");
+        assertRejected(ClientSettings.builder(), "no server");
+        assertRejected(valid().server("http://a"), "twice");
+        assertRejected(valid().instance(up("SHOP", "a/b")), "instanceId");
+        assertRejected(valid().refreshInterval(Duration.ZERO), "refreshInterval");
+        assertRejected(valid().fetchTimeout(Duration.ofSeconds(-1)), "fetchTimeout");
+        assertRejected(valid().maxBodyBytes(0), "maxBodyBytes");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)))
                 .withMessageContaining("shorter");

@@ -1,9 +1,9 @@
 package io.rollcall.client;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.model.Applications;
@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,15 +50,17 @@ class DiskSnapshotTest {
     }
 
     private void save(Applications applications, long atMillis) throws IOException {
-snapshot().write(new DiskSnapshot.Saved(applications, atMillis));
-}
+        snapshot().write(new DiskSnapshot.Saved(applications, atMillis));
+    }
 
-private byte[] written() throws IOException {
+    private byte[] written() throws IOException {
         save(REGISTRY, 1_700_000_000_000L);
         return Files.readAllBytes(file());
     }
 
     private void assertIgnored(byte[] bytes, String as) throws IOException {
+        // Some file systems flush a file that is overwritten, which takes milliseconds.
+        Files.deleteIfExists(file());
         Files.write(file(), bytes);
         assertThat(snapshot().read()).as(as).isEmpty();
     }
@@ -120,9 +121,7 @@ private byte[] written() throws IOException {
     void a_failed_write_keeps_the_old_file() throws IOException {
         byte[] before = written();
         Files.createDirectory(directory.resolve("registry.snapshot.tmp"));
-        assertThatThrownBy(
-                        () -> save(full(TWO), 1_800_000_000_000L))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> save(full(TWO), 1_800_000_000_000L)).isInstanceOf(IOException.class);
         assertThat(Files.readAllBytes(file())).isEqualTo(before);
     }
 
@@ -168,8 +167,7 @@ private byte[] written() throws IOException {
     void a_snapshot_from_the_future_has_age_zero() throws IOException {
         save(full(TWO), Instant.parse("2099-01-01T00:00:00Z").toEpochMilli());
         ClientRig rig = rig(new RegistryReply.Unreachable("refused"));
-assertThat(rig.client.freshness().age())
-                .isEqualTo(Duration.ZERO);
+        assertThat(rig.client.freshness().age()).isEqualTo(Duration.ZERO);
     }
 
     @Test

@@ -122,7 +122,6 @@ class DrainTest {
                         .isEqualTo(InstanceStatus.UP));
     }
 
-
     @Test
     void undrain_fails_if_no_server_accepts_it() {
         for (RegistryReply none : List.of(

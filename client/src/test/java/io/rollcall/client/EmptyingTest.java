@@ -48,7 +48,6 @@ class EmptyingTest {
         return InstanceFixtures.gone("t", Arrays.copyOfRange(instances, from, to));
     }
 
-
     @Test
     void changes_that_remove_most_instances_at_once_are_accepted_after_two_minutes() {
         ClientRig rig = watching(TWENTY);
@@ -57,12 +56,12 @@ class EmptyingTest {
         assertThat(rig.client.freshness().stale()).isTrue();
         assertThat(rig.client.counts().distrustedAnswers()).isEqualTo(1);
 
-        rig.servers.newestWatch().beats( Duration.ofSeconds(115));
+        rig.servers.newestWatch().beats(Duration.ofSeconds(115));
         assertThat(rig.client.application("ORDERS")).hasSize(20);
         assertThat(rig.client.freshness())
                 .isEqualTo(new Freshness(Freshness.Source.SERVER, true, Duration.ofSeconds(115)));
 
-        rig.servers.newestWatch().beats( Duration.ofSeconds(10));
+        rig.servers.newestWatch().beats(Duration.ofSeconds(10));
         assertThat(rig.client.application("ORDERS")).hasSize(9);
         assertThat(rig.client.freshness().stale()).isFalse();
         assertThat(rig.client.counts().distrustedAnswers()).isEqualTo(1);
@@ -76,7 +75,7 @@ class EmptyingTest {
         send(rig, gone(TWENTY, 15, 16));
         assertThat(rig.client.application("ORDERS")).hasSize(21).contains(up("ORDERS", "new"));
 
-        rig.servers.newestWatch().beats( Duration.ofMinutes(2));
+        rig.servers.newestWatch().beats(Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).hasSize(5).contains(up("ORDERS", "new"));
     }
 
@@ -95,7 +94,7 @@ class EmptyingTest {
     void gradual_cancellations_are_accepted_at_once() {
         ClientRig rig = watching(TWENTY);
         for (int i = 0; i < TWENTY.length; i++) {
-            rig.servers.newestWatch().beats( Duration.ofSeconds(5));
+            rig.servers.newestWatch().beats(Duration.ofSeconds(5));
             send(rig, gone(TWENTY, i, i + 1));
             assertThat(rig.client.application("ORDERS")).hasSize(TWENTY.length - i - 1);
             assertThat(rig.client.freshness().stale()).isFalse();
@@ -132,7 +131,7 @@ class EmptyingTest {
         send(rig, snapshot("t", TWENTY[0]));
         assertThat(rig.client.application("ORDERS")).hasSize(4 - 1);
         assertThat(rig.client.freshness().stale()).isTrue();
-        rig.servers.newestWatch().beats( Duration.ofMinutes(2));
+        rig.servers.newestWatch().beats(Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).containsExactly(TWENTY[0]);
     }
 

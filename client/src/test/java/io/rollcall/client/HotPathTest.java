@@ -17,7 +17,10 @@ class HotPathTest {
     /** Prevents the compiler from removing the look-ups. */
     private int seen;
 
-    private final RegistryClient client = ClientRig.listing(IntStream.range(0, 200).mapToObj(i -> up("ORDERS", "o-" + i)).toArray(Instance[]::new)).client;
+    private final RegistryClient client = ClientRig.listing(IntStream.range(0, 200)
+                    .mapToObj(i -> up("ORDERS", "o-" + i))
+                    .toArray(Instance[]::new))
+            .client;
 
     private static long allocatedBy(Runnable call) {
         var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();

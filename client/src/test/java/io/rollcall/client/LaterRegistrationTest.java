@@ -10,7 +10,6 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,6 @@ class LaterRegistrationTest {
     private final ClientRig rig = new ClientRig(
             ClientSettings.builder().server("http://a/").withoutLookUp(),
             servers -> servers.answer("a", new RegistryReply.Accepted()));
-
 
     private List<String> requests() {
         return rig.servers.takeRequests().stream()
@@ -36,7 +34,8 @@ class LaterRegistrationTest {
         assertThat(rig.settled(rig.client.registerAsync(OWN))).isCompleted();
         rig.advance(Duration.ofSeconds(30));
         assertThat(requests()).containsExactly("Register", "Renew");
-        assertThat(rig.settled(rig.client.changeStatusAsync(InstanceStatus.DOWN))).isCompleted();
+        assertThat(rig.settled(rig.client.changeStatusAsync(InstanceStatus.DOWN)))
+                .isCompleted();
         assertThat(rig.settled(rig.client.closeAsync())).isCompleted();
         assertThat(requests()).containsExactly("Register", "Cancel");
     }

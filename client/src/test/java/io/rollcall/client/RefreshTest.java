@@ -20,7 +20,7 @@ class RefreshTest {
     private static final RegistryRequest FULL = new RegistryRequest.FetchAll();
     private static final RegistryRequest DELTA = new RegistryRequest.FetchDelta();
     private static final RegistryReply DOWN = new RegistryReply.Unreachable("refused");
-private static final RegistryReply WEB_PAGE = new RegistryReply.Unreadable("<html>");
+    private static final RegistryReply WEB_PAGE = new RegistryReply.Unreadable("<html>");
 
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
@@ -46,7 +46,6 @@ private static final RegistryReply WEB_PAGE = new RegistryReply.Unreadable("<htm
     private static RegistryReply listed(Applications applications) {
         return new RegistryReply.Listed(applications);
     }
-
 
     @Test
     void a_client_reads_the_full_list_first_and_is_ready_then() {

@@ -22,14 +22,16 @@ class RegistrationTest {
     private static final Instance OWN = up("SHOP", "shop-1").withLease(new LeaseTerms(10, 30));
 
     private static ClientRig rig(RegistryReply answer) {
-        return new ClientRig(ClientSettings.builder().server("http://a/eureka").instance(OWN).withoutLookUp(), servers -> servers.answer("a", answer));
-}
+        return new ClientRig(
+                ClientSettings.builder().server("http://a/eureka").instance(OWN).withoutLookUp(),
+                servers -> servers.answer("a", answer));
+    }
 
-private static ClientRig afterRegistration() {
-ClientRig rig = rig(ACCEPTED);
-rig.servers.takeRequests();
-return rig;
-}
+    private static ClientRig afterRegistration() {
+        ClientRig rig = rig(ACCEPTED);
+        rig.servers.takeRequests();
+        return rig;
+    }
 
     private static Instance registered(RegistryRequest request) {
         assertThat(request).isInstanceOf(RegistryRequest.Register.class);

@@ -1,10 +1,10 @@
 package io.rollcall.client;
 
-import java.time.Duration;
-import io.rollcall.testkit.ManualLoop;
 import static io.rollcall.client.InstanceFixtures.full;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.testkit.ManualLoop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,11 +26,11 @@ public final class ScriptedServers implements RegistryTransport {
     private final List<Asked> asked = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
     private final ManualLoop loop;
-private boolean holding;
+    private boolean holding;
 
-ScriptedServers(ManualLoop loop) {
-this.loop = loop;
-}
+    ScriptedServers(ManualLoop loop) {
+        this.loop = loop;
+    }
 
     /** Defines how a server answers from now on. */
     public void answer(String host, Function<RegistryRequest, RegistryReply> answers) {
@@ -42,11 +42,11 @@ this.loop = loop;
     }
 
     /** Makes a server accept all requests but those of one kind. */
-public void acceptAllBut(String host, Class<? extends RegistryRequest> kind, RegistryReply reply) {
-answer(host, request -> kind.isInstance(request) ? reply : new RegistryReply.Accepted());
-}
+    public void acceptAllBut(String host, Class<? extends RegistryRequest> kind, RegistryReply reply) {
+        answer(host, request -> kind.isInstance(request) ? reply : new RegistryReply.Accepted());
+    }
 
-/** Defines the instances that a server lists from now on. */
+    /** Defines the instances that a server lists from now on. */
     public void list(String host, Instance... instances) {
         answer(host, new RegistryReply.Listed(full(instances)));
     }
@@ -78,18 +78,18 @@ answer(host, request -> kind.isInstance(request) ? reply : new RegistryReply.Acc
         }
 
         /** Sends signals at once, and lets the client process them. */
-void sends(WatchSignal... all) {
-List.of(all).forEach(signals);
-loop.settle();
-}
+        void sends(WatchSignal... all) {
+            List.of(all).forEach(signals);
+            loop.settle();
+        }
 
-/** Lets time pass with a beat every 5 s. */
-void beats(Duration time) {
-for (long passed = 0; passed < time.toSeconds(); passed += 5) {
-loop.advance(Duration.ofSeconds(5));
-sends(new WatchSignal.Beat());
-}
-}
+        /** Lets time pass with a beat every 5 s. */
+        void beats(Duration time) {
+            for (long passed = 0; passed < time.toSeconds(); passed += 5) {
+                loop.advance(Duration.ofSeconds(5));
+                sends(new WatchSignal.Beat());
+            }
+        }
     }
 
     private final Map<String, WatchSignal> watchAnswers = new HashMap<>();

@@ -1,6 +1,5 @@
 package io.rollcall.client;
 
-import io.rollcall.client.loop.Loop;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.rollcall.client.internal.http.HttpWatch;
 import io.rollcall.client.internal.http.RealEnvironment;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Eventually;
@@ -61,14 +61,14 @@ class WatchOverHttpTest {
         }
 
         /** The server notices a closed connection only when it writes. */
-void awaitClientGone() {
-Eventually.until(() -> {
-toSend.add(": beat\n\n");
-return clientGone.get();
-});
-}
+        void awaitClientGone() {
+            Eventually.until(() -> {
+                toSend.add(": beat\n\n");
+                return clientGone.get();
+            });
+        }
 
-void stream(HttpExchange exchange) throws IOException, InterruptedException {
+        void stream(HttpExchange exchange) throws IOException, InterruptedException {
             exchange.getResponseHeaders().set("Content-Type", "text/event-stream;charset=utf-8");
             exchange.sendResponseHeaders(200, 0);
             try (OutputStream out = exchange.getResponseBody()) {
@@ -152,33 +152,42 @@ void stream(HttpExchange exchange) throws IOException, InterruptedException {
         ClientSettings.Builder settings = ClientSettings.builder()
                 .maxBodyBytes(MAX_BODY)
                 .requestTimeout(LONG)
-                .connectTimeout(LONG).closeTimeout(LONG);
+                .connectTimeout(LONG)
+                .closeTimeout(LONG);
         List.of(servers).forEach(server -> settings.server(server.base()));
         return settings;
     }
 
     /** Drops timers of a second or more: on a busy machine, they would start polling before the watch is open. */
-private static ClientEnvironment withoutTimeouts(ClientEnvironment real) {
-Loop loop = new Loop() {
-@Override
-public long nanos() {
-return real.loop().nanos();
-}
+    private static ClientEnvironment withoutTimeouts(ClientEnvironment real) {
+        Loop loop = new Loop() {
+            @Override
+            public long nanos() {
+                return real.loop().nanos();
+            }
 
-@Override
-public void execute(Runnable task) {
-real.loop().execute(task);
-}
+            @Override
+            public void execute(Runnable task) {
+                real.loop().execute(task);
+            }
 
-@Override
-public Timer after(Duration delay, Runnable task) {
-return delay.toSeconds() == 0 ? real.loop().after(delay, task) : () -> {};
-}
-};
-return new ClientEnvironment(loop, real.clock(), real.random(), real.randomOfCaller(), real.transport(), real.background(), real.callbacks(), real.closing());
-}
+            @Override
+            public Timer after(Duration delay, Runnable task) {
+                return delay.toSeconds() == 0 ? real.loop().after(delay, task) : () -> {};
+            }
+        };
+        return new ClientEnvironment(
+                loop,
+                real.clock(),
+                real.random(),
+                real.randomOfCaller(),
+                real.transport(),
+                real.background(),
+                real.callbacks(),
+                real.closing());
+    }
 
-/** The signals of the transport alone, without a client. */
+    /** The signals of the transport alone, without a client. */
     private BlockingQueue<WatchSignal> signals(ClientSettings settings, String token) {
         ClientEnvironment environment = RealEnvironment.open(settings);
         BlockingQueue<WatchSignal> signals = new LinkedBlockingQueue<>();
@@ -216,7 +225,7 @@ return new ClientEnvironment(loop, real.clock(), real.random(), real.randomOfCal
         one.toSend.add(snapshot(false, "", up("ORDERS", "o-1")) + ": beat\n\n");
         one.toSend.add(snapshot(true, "t1", up("STOCK", "s-1")));
         try (RegistryClient client = RegistryClient.start(settings, withoutTimeouts(RealEnvironment.open(settings)))) {
-client.awaitReady(LONG);
+            client.awaitReady(LONG);
             assertThat(client.directory().applicationNames()).containsExactly("ORDERS", "STOCK");
             assertThat(client.isWatching()).isTrue();
 

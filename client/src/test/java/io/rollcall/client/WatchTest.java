@@ -35,13 +35,12 @@ class WatchTest {
     }
 
     /** The only watch, after these signals. */
-private static ScriptedServers.Watch only(ClientRig rig, WatchSignal... signals) {
-List<ScriptedServers.Watch> watches = rig.servers.takeWatches();
-assertThat(watches).hasSize(1);
-watches.get(0).sends(signals);
-return watches.get(0);
-}
-
+    private static ScriptedServers.Watch only(ClientRig rig, WatchSignal... signals) {
+        List<ScriptedServers.Watch> watches = rig.servers.takeWatches();
+        assertThat(watches).hasSize(1);
+        watches.get(0).sends(signals);
+        return watches.get(0);
+    }
 
     private static WatchSignal part(Instance... instances) {
         return new WatchSignal.Snapshot(
@@ -51,7 +50,6 @@ return watches.get(0);
     private static WatchSignal missed(String token, Instance instance) {
         return new WatchSignal.Changes(List.of(new InstanceUpdate.Shown(added(instance))), false, token);
     }
-
 
     @Test
     void a_server_with_watches_is_not_polled() {
@@ -78,7 +76,7 @@ return watches.get(0);
         ClientRig rig = rig("a");
         List<Boolean> watching = new ArrayList<>();
         var unused = rig.client.readyAsync().thenRun(() -> watching.add(rig.client.isWatching()));
-        only(rig,  snapshot("t1", ONE));
+        only(rig, snapshot("t1", ONE));
         assertThat(watching).containsExactly(true);
     }
 

@@ -12,7 +12,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the proxy that the cluster tests use. */
@@ -20,10 +19,10 @@ class TcpProxyTest {
     private static final int SHORT_MILLIS = 100;
     private static final int LONG_MILLIS = (int) Eventually.PATIENCE.toMillis();
 
-private final ServerSocket echo = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
+    private final ServerSocket echo = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+    private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
 
-TcpProxyTest() throws IOException {
+    TcpProxyTest() throws IOException {
         Thread thread = new Thread(() -> {
             while (!echo.isClosed()) {
                 try (Socket socket = echo.accept()) {
@@ -54,11 +53,11 @@ TcpProxyTest() throws IOException {
     }
 
     private static void assertEchoes(Socket socket) throws IOException {
-say(socket, "hello");
-assertThat(hear(socket, 5)).isEqualTo("hello");
-}
+        say(socket, "hello");
+        assertThat(hear(socket, 5)).isEqualTo("hello");
+    }
 
-private static String hear(Socket socket, int length) throws IOException {
+    private static String hear(Socket socket, int length) throws IOException {
         return new String(socket.getInputStream().readNBytes(length), StandardCharsets.UTF_8);
     }
 

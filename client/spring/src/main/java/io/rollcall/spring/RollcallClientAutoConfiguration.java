@@ -1,9 +1,9 @@
 package io.rollcall.spring;
 
-import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.spring.settings.Connection;
 import io.rollcall.spring.settings.CurrentSettings;
 import io.rollcall.spring.settings.SettingsReader;

@@ -9,8 +9,6 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 record RollcallDiscoveryClient(InstanceLists lists, int order) implements DiscoveryClient {
     static final String DESCRIPTION = "Rollcall";
 
-
-
     @Override
     public String description() {
         return DESCRIPTION;

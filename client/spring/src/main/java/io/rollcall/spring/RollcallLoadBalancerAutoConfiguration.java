@@ -1,7 +1,7 @@
 package io.rollcall.spring;
 
-import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.spring.balancing.Balancing;
+import io.rollcall.spring.balancing.InstanceLists;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

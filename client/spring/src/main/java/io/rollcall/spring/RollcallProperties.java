@@ -79,7 +79,7 @@ public record RollcallProperties(
                 true,
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(8),
-null);
+                null);
     }
 
     /**

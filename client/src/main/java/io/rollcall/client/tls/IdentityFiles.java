@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -30,7 +29,7 @@ public final class IdentityFiles {
     private IdentityFiles(Path key, Path certificates) throws UnusableFileException {
         this.files = new ReloadedFiles<>(List.of(key, certificates), (before, read) -> {
             // With a new alias, a running handshake still gets the key that it began with.
-int number = before == null ? 0 : before.number + 1;
+            int number = before == null ? 0 : before.number + 1;
             KeyAndChain identity = KeyAndChain.of(
                     "identity-" + number, read.get(0).privateKey(), read.get(1).certificates(), key, certificates);
             Optional<String> invalid = identity.invalidity();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chain the certificate of the key, then those that lead up to the authority
  */
-record KeyAndChain( List<X509Certificate> chain, X509ExtendedKeyManager keys) {
+record KeyAndChain(List<X509Certificate> chain, X509ExtendedKeyManager keys) {
     private static final char[] NO_PASSWORD = {};
 
     /** Throws unless one of the certificates belongs to the key. */
@@ -44,7 +44,7 @@ record KeyAndChain( List<X509Certificate> chain, X509ExtendedKeyManager keys) {
             store.setKeyEntry(alias, key, NO_PASSWORD, chain.toArray(X509Certificate[]::new));
             KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
             factory.init(store, NO_PASSWORD);
-            return new KeyAndChain( List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
+            return new KeyAndChain(List.copyOf(chain), (X509ExtendedKeyManager) factory.getKeyManagers()[0]);
         } catch (UnusableFileException apart) {
             throw apart;
         } catch (GeneralSecurityException | IOException unusable) {

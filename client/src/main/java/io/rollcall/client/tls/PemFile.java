@@ -49,15 +49,15 @@ public final class PemFile {
 
     static PemFile read(Path file) throws UnusableFileException {
         byte[] bytes;
-try (InputStream in = Files.newInputStream(file)) {
-bytes = in.readNBytes(MAX_BYTES + 1);
-} catch (IOException failed) {
-throw new UnusableFileException(file, "cannot be read: " + reason(failed), failed);
-}
-if (bytes.length > MAX_BYTES) {
-throw new UnusableFileException(file, "is larger than " + MAX_BYTES + " bytes: is it the right file?");
-}
-return new PemFile(file, bytes);
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        } catch (IOException failed) {
+            throw new UnusableFileException(file, "cannot be read: " + reason(failed), failed);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new UnusableFileException(file, "is larger than " + MAX_BYTES + " bytes: is it the right file?");
+        }
+        return new PemFile(file, bytes);
     }
 
     private static String reason(IOException failed) {

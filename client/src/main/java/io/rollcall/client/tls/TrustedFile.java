@@ -11,7 +11,6 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -76,7 +75,7 @@ public final class TrustedFile {
 
     /** A trust manager that always uses the newest file. */
     public TrustManager trustManager() {
-        return new Newest( certificate -> false);
+        return new Newest(certificate -> false);
     }
 
     /** A context for clients, which stays valid when the file changes. */
@@ -92,7 +91,7 @@ public final class TrustedFile {
     public SSLContext context(Predicate<X509Certificate> anywhere) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new Newest( anywhere)}, null);
+            context.init(null, new TrustManager[] {new Newest(anywhere)}, null);
             return context;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java runtime has TLS", impossible);
@@ -103,7 +102,7 @@ public final class TrustedFile {
     private final class Newest extends X509ExtendedTrustManager {
         private final Predicate<X509Certificate> anywhere;
 
-        Newest(  Predicate<X509Certificate> anywhere) {
+        Newest(Predicate<X509Certificate> anywhere) {
             this.anywhere = anywhere;
         }
 

@@ -44,8 +44,8 @@ public final class EurekaJson {
     }
 
     private static InstanceDraft readDraft(byte[] json, boolean isNative) {
-Json.Reading<InstanceDraft> instance = parser -> InstanceReader.read(parser, new InstanceDraft(isNative));
-return Json.readObject(json, parser -> Json.field(parser, "instance", instance));
+        Json.Reading<InstanceDraft> instance = parser -> InstanceReader.read(parser, new InstanceDraft(isNative));
+        return Json.readObject(json, parser -> Json.field(parser, "instance", instance));
     }
 
     /** Reads the answer for one application, {@code {"application":{...}}}. */

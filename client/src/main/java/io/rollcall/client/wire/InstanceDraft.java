@@ -50,11 +50,10 @@ public final class InstanceDraft {
     }
 
     /** @param isNative whether ports may be plain numbers, and never get Eureka's default number for callers to use */
-InstanceDraft(boolean isNative) {
+    InstanceDraft(boolean isNative) {
         port = new PortDraft("port", Port.DEFAULT_PLAIN, isNative);
         securePort = new PortDraft("securePort", Port.DEFAULT_SECURE, isNative);
     }
-
 
     private static Set<String> names(String separated) {
         return Set.of(separated.split("\\s", -1));

@@ -70,7 +70,7 @@ public final class InstanceReader {
 
     public static InstanceDraft read(JsonParser parser) throws IOException {
         return read(parser, new InstanceDraft());
-}
+    }
 
     /** Reads into the caller's draft, which still has the fields read so far if a later one is invalid. */
     static InstanceDraft read(JsonParser parser, InstanceDraft draft) throws IOException {
@@ -89,10 +89,10 @@ public final class InstanceReader {
                 }
             }
         }
-    return draft;
-}
+        return draft;
+    }
 
-private static void readPort(JsonParser parser, String field, InstanceDraft.PortDraft port) throws IOException {
+    private static void readPort(JsonParser parser, String field, InstanceDraft.PortDraft port) throws IOException {
         if (parser.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }

@@ -31,10 +31,10 @@ class IdentityFilesTest {
     }
 
     private static String subject(IdentityFiles files) {
-return files.chain().get(0).getSubjectX500Principal().getName();
-}
+        return files.chain().get(0).getSubjectX500Principal().getName();
+    }
 
-private static void replace(Path file, Path by) throws IOException {
+    private static void replace(Path file, Path by) throws IOException {
         Files.copy(by, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -94,8 +94,7 @@ private static void replace(Path file, Path by) throws IOException {
                         + Files.readString(own.certificate()),
                 StandardCharsets.UTF_16LE);
 
-        assertThat(subject(IdentityFiles.open(own.key(), reversed)))
-                .isEqualTo("CN=own");
+        assertThat(subject(IdentityFiles.open(own.key(), reversed))).isEqualTo("CN=own");
     }
 
     @Test

@@ -1,12 +1,11 @@
 package io.rollcall.client.wire;
 
-import java.lang.management.ManagementFactory;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.math.RoundingMode;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,7 +65,7 @@ class WholeNumberTest {
     @Test
     void a_huge_exponent_and_a_long_text_cost_no_time() {
         String digits = "9".repeat(1 << 20);
-long before = cpuNanos();
+        long before = cpuNanos();
         for (int i = 0; i < 1_000; i++) {
             assertThat(WholeNumber.read("1e999999999", RoundingMode.FLOOR)).isEmpty();
             assertThat(WholeNumber.read("1e-2147483000", RoundingMode.CEILING)).hasValue(1);
@@ -74,11 +73,11 @@ long before = cpuNanos();
         }
         assertThat(WholeNumber.read(digits + ".5", RoundingMode.FLOOR)).isEmpty();
         assertThat(WholeNumber.read("0." + digits, RoundingMode.FLOOR)).isEmpty();
-assertThat(Duration.ofNanos(cpuNanos() - before)).isLessThan(Duration.ofSeconds(5));
-}
+        assertThat(Duration.ofNanos(cpuNanos() - before)).isLessThan(Duration.ofSeconds(5));
+    }
 
-/** Does not advance while the thread waits for a processor. */
-private static long cpuNanos() {
-return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-}
+    /** Does not advance while the thread waits for a processor. */
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
 }

@@ -194,9 +194,7 @@ class BalancedCallsIT {
             registry.register(near.inZone("stock", "a"));
             registry.register(far.inZone("stock", "b"));
             try (ConfigurableApplicationContext caller = ExampleApplication.startOrders(
-                    registry.url(),
-                    "spring.cloud.rollcall.instance.register=false",
-                    "spring.cloud.rollcall.zone=a")) {
+                    registry.url(), "spring.cloud.rollcall.instance.register=false", "spring.cloud.rollcall.zone=a")) {
                 RestClient http = caller.getBean("restClients", RestClient.Builder.class)
                         .requestFactory(JDK)
                         .build();

@@ -40,11 +40,11 @@ class ExampleApplication {
     }
 
     /** Starts it in this JVM as instance orders-1, at a free port. */
-static ConfigurableApplicationContext startOrders(String registryUrl, String... properties) {
-return startOrders(registryUrl, arguments -> {}, properties);
-}
+    static ConfigurableApplicationContext startOrders(String registryUrl, String... properties) {
+        return startOrders(registryUrl, arguments -> {}, properties);
+    }
 
-/** @param beforeReady runs before the application accepts traffic */
+    /** @param beforeReady runs before the application accepts traffic */
     static ConfigurableApplicationContext startOrders(
             String registryUrl, ApplicationRunner beforeReady, String... properties) {
         return new SpringApplicationBuilder(ExampleApplication.class)

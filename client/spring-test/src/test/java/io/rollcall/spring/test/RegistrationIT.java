@@ -1,11 +1,11 @@
 package io.rollcall.spring.test;
 
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static io.rollcall.client.model.InstanceStatus.OUT_OF_SERVICE;
 import static io.rollcall.client.model.InstanceStatus.STARTING;
 import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
@@ -22,7 +22,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,14 +65,15 @@ class RegistrationIT {
     }
 
     /** @param ownDrain whether the entry is what the starter leaves if its process is killed while it drains */
-private Instance leaveOutOfService(String id, boolean ownDrain) {
-Instance killed = Instances.up("ORDERS", id).withMetadata(ownDrain ? Map.of("rollcall.stopping", "true") : Map.of());
-server.post("eureka/apps/ORDERS", InstanceBody.of(killed));
-server.put("eureka/apps/ORDERS/" + id + "/status?value=OUT_OF_SERVICE");
-return killed;
-}
+    private Instance leaveOutOfService(String id, boolean ownDrain) {
+        Instance killed =
+                Instances.up("ORDERS", id).withMetadata(ownDrain ? Map.of("rollcall.stopping", "true") : Map.of());
+        server.post("eureka/apps/ORDERS", InstanceBody.of(killed));
+        server.put("eureka/apps/ORDERS/" + id + "/status?value=OUT_OF_SERVICE");
+        return killed;
+    }
 
-private void refreshMetadata(ConfigurableApplicationContext orders, String key, String value) {
+    private void refreshMetadata(ConfigurableApplicationContext orders, String key, String value) {
         TestPropertyValues.of("spring.cloud.rollcall.instance.metadata." + key + "=" + value)
                 .applyTo(orders);
         orders.publishEvent(new RefreshScopeRefreshedEvent());
@@ -109,8 +109,8 @@ private void refreshMetadata(ConfigurableApplicationContext orders, String key, 
 
     @Test
     void a_restart_ends_a_drain_of_the_application_and_not_of_an_operator() {
-        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
-                registry.url(), "spring.cloud.rollcall.instance.id=killed")) {
+        try (ConfigurableApplicationContext orders =
+                ExampleApplication.startOrders(registry.url(), "spring.cloud.rollcall.instance.id=killed")) {
             for (boolean ownDrain : new boolean[] {true, false}) {
                 orders.stop();
                 Instance killed = leaveOutOfService("killed", ownDrain);
@@ -138,8 +138,7 @@ private void refreshMetadata(ConfigurableApplicationContext orders, String key, 
     void an_instance_that_an_operator_took_out_is_still_out_after_a_clean_restart() {
         String id = "spring.cloud.rollcall.instance.id=taken-out";
         String status = "eureka/apps/ORDERS/taken-out/status?value=";
-        try (ConfigurableApplicationContext orders =
-                ExampleApplication.startOrders(registry.url(), id)) {
+        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(registry.url(), id)) {
             awaitOrders(UP);
             server.put(status + "OUT_OF_SERVICE");
             // The stop decides by what the application itself knows of the registry.
@@ -148,8 +147,7 @@ private void refreshMetadata(ConfigurableApplicationContext orders, String key, 
         }
         awaitOrders(OUT_OF_SERVICE);
 
-        try (ConfigurableApplicationContext orders =
-                ExampleApplication.startOrders(registry.url(), id)) {
+        try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(registry.url(), id)) {
             refreshMetadata(orders, "run", "second");
             awaitOrders(OUT_OF_SERVICE);
             server.delete(status + "UP");
@@ -190,8 +188,7 @@ private void refreshMetadata(ConfigurableApplicationContext orders, String key, 
     @Test
     void a_refresh_changes_the_servers_and_the_id(CapturedOutput log) {
         try (ConfigurableApplicationContext orders = ExampleApplication.startOrders(
-                "http://127.0.0.1:" + Ports.free() + "/eureka/",
-                "spring.cloud.rollcall.start-timeout=0s")) {
+                "http://127.0.0.1:" + Ports.free() + "/eureka/", "spring.cloud.rollcall.start-timeout=0s")) {
             TestPropertyValues.of("spring.cloud.rollcall.servers=" + registry.url(), "spring.cloud.rollcall.order=1")
                     .applyTo(orders);
             refreshMetadata(orders, "moved", "yes");
@@ -243,12 +240,12 @@ private void refreshMetadata(ConfigurableApplicationContext orders, String key, 
             ConfigurableApplicationContext orders = ExampleApplication.startOrders(
                     "http://127.0.0.1:" + silent.getLocalPort() + "/eureka/",
                     "spring.cloud.rollcall.start-timeout=100ms",
-// A stop that waits for the registry would outlast the test.
-"spring.cloud.rollcall.request-timeout=1h",
-"spring.lifecycle.timeout-per-shutdown-phase=1h");
-assertThat(log).contains("no registry answered within 100 ms");
+                    // A stop that waits for the registry would outlast the test.
+                    "spring.cloud.rollcall.request-timeout=1h",
+                    "spring.lifecycle.timeout-per-shutdown-phase=1h");
+            assertThat(log).contains("no registry answered within 100 ms");
 
-assertTimeoutPreemptively(Eventually.PATIENCE, orders::close);
+            assertTimeoutPreemptively(Eventually.PATIENCE, orders::close);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.rollcall.spring.balancing;
 
-import io.rollcall.spring.RollcallServiceInstance;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
+import io.rollcall.spring.RollcallServiceInstance;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ConcurrentHashMap;

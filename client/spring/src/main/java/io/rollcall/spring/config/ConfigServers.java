@@ -1,11 +1,9 @@
 package io.rollcall.spring.config;
 
-import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;
-import io.rollcall.client.model.Instance;
-import io.rollcall.spring.RollcallServiceInstance;
+import io.rollcall.spring.balancing.InstanceLists;
 import io.rollcall.spring.settings.BootVersion;
 import io.rollcall.spring.settings.Connection;
 import io.rollcall.spring.settings.SettingsReader;
@@ -36,17 +34,19 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
 
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
-        event.getApplicationContext().getBeanProvider(RegistryClient.class).ifUnique(client -> ofApplication = new InstanceLists(client));
+        event.getApplicationContext()
+                .getBeanProvider(RegistryClient.class)
+                .ifUnique(client -> ofApplication = new InstanceLists(client));
     }
 
     /** @throws IllegalStateException if no registry answers during the start */
     @Override
     public List<ServiceInstance> apply(String service) {
         InstanceLists lists = ofApplication;
-List<ServiceInstance> found = lists == null ? search(service) : lists.of(service);
-if (!found.isEmpty()) {
-last = found;
-}
+        List<ServiceInstance> found = lists == null ? search(service) : lists.of(service);
+        if (!found.isEmpty()) {
+            last = found;
+        }
         return last;
     }
 
@@ -67,5 +67,4 @@ last = found;
                     silent);
         }
     }
-
 }

@@ -69,9 +69,9 @@ class HttpTransportTest {
     private static final int MAX_BODY = 64 << 10;
 
     /** Timeout for requests that must succeed, even on a loaded machine. */
-private static final Duration PATIENT = Duration.ofMinutes(1);
+    private static final Duration PATIENT = Duration.ofMinutes(1);
 
-private final ClientEnvironment environment = RealEnvironment.open(settings("", PATIENT));
+    private final ClientEnvironment environment = RealEnvironment.open(settings("", PATIENT));
 
     @BeforeAll
     static void listen() {
@@ -99,13 +99,12 @@ private final ClientEnvironment environment = RealEnvironment.open(settings("", 
     }
 
     private static ServerAddress at(int port) {
-return ServerAddress.parse("http://127.0.0.1:" + port + "/", "");
-}
-
-private RegistryReply send(RegistryRequest request) {
-        return send(environment, settings("", PATIENT).servers().get(0), request);
+        return ServerAddress.parse("http://127.0.0.1:" + port + "/", "");
     }
 
+    private RegistryReply send(RegistryRequest request) {
+        return send(environment, settings("", PATIENT).servers().get(0), request);
+    }
 
     private static RegistryReply send(ClientEnvironment by, ServerAddress address, RegistryRequest request) {
         CompletableFuture<RegistryReply> reply = new CompletableFuture<>();
@@ -207,7 +206,9 @@ private RegistryReply send(RegistryRequest request) {
     void credentials_are_sent_as_basic_authorization_only() {
         answers(aResponse().withStatus(200).withFault(Fault.EMPTY_RESPONSE));
         ServerAddress secured = settings("ann:s3cret@", PATIENT).servers().get(0);
-        assertThat(send(environment, secured, FETCH).toString()).doesNotContain("s3cret").doesNotContain("YW5u");
+        assertThat(send(environment, secured, FETCH).toString())
+                .doesNotContain("s3cret")
+                .doesNotContain("YW5u");
         // ann:s3cret
         server.verify(getRequestedFor(urlEqualTo("/eureka/apps"))
                 .withHeader("Authorization", equalTo("Basic YW5uOnMzY3JldA==")));
@@ -311,19 +312,18 @@ private RegistryReply send(RegistryRequest request) {
 
     @Test
     void a_closed_port_is_no_answer() {
-        assertThat(send(environment, at(Ports.free()), RENEW))
-                .isInstanceOf(RegistryReply.Unreachable.class);
+        assertThat(send(environment, at(Ports.free()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
     }
 
     @Test
     void a_missing_answer_times_out() throws IOException {
-ClientEnvironment hasty = RealEnvironment.open(settings("", Duration.ofMillis(100)));
-try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-assertThat(send(hasty, at(silent.getLocalPort()), FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
-assertThat(send(hasty, at(silent.getLocalPort()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
-} finally {
-hasty.closing().run();
-}
+        ClientEnvironment hasty = RealEnvironment.open(settings("", Duration.ofMillis(100)));
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            assertThat(send(hasty, at(silent.getLocalPort()), FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
+            assertThat(send(hasty, at(silent.getLocalPort()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
+        } finally {
+            hasty.closing().run();
+        }
     }
 
     @Test

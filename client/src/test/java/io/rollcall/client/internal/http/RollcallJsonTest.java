@@ -9,7 +9,6 @@ import io.rollcall.client.WatchSignal;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.wire.MalformedDocumentException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,15 +22,13 @@ class RollcallJsonTest {
 
     private static final String UNUSABLE = "{\"instanceId\":\"o-2\",\"app\":\"ORDERS\",\"port\":7}";
 
-
     @Test
     void a_part_of_a_snapshot_has_instances_and_a_completion_flag() {
         WatchSignal.Snapshot part = RollcallJson.readSnapshot(
                 utf8("{\"more\":{},\"instances\":[" + ONE + "," + UNUSABLE + "],\"complete\":true}"), null);
         assertThat(part.complete()).isTrue();
         assertThat(part.instances()).extracting(one -> one.key().toString()).containsExactly("ORDERS/o-1");
-        assertThat(RollcallJson.readSnapshot(utf8("{\"complete\":false}"), null)
-                        .instances())
+        assertThat(RollcallJson.readSnapshot(utf8("{\"complete\":false}"), null).instances())
                 .isEmpty();
     }
 
