@@ -21,7 +21,7 @@ public final class InstanceLists {
         this.client = client;
     }
 
-    /** @param service a virtual address or the name of an application, in any letter case */
+    /** Finds instances by a virtual address or the name of an application, in any letter case. */
     public List<ServiceInstance> of(String service) {
         List<Instance> byAddress = client.vip(service);
         List<Instance> instances = byAddress.isEmpty() ? client.application(service) : byAddress;
