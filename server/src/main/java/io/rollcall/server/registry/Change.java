@@ -20,6 +20,15 @@ public sealed interface Change {
 
     InstanceKey key();
 
+    /** The mode that the caller names; null if none. */
+    default @Nullable Mode mode() {
+        return null;
+    }
+
+    default Precondition precondition() {
+        return Precondition.NONE;
+    }
+
     /**
      * Registers an instance. Without a mode, the {@link ConsistencyRules} decide.
      *

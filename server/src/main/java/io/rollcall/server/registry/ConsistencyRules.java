@@ -24,30 +24,20 @@ public record ConsistencyRules(List<String> persistentApplications) {
         persistentApplications = List.copyOf(persistentApplications);
     }
 
-    public Mode mode(Optional<Mode> asked, Instance instance) {
-        Optional<Mode> markedMode = markedMode(instance.metadata());
-        if (asked.isPresent()) {
-            return asked.get();
+    /** Rejects an invalid mark, even if the request names the mode. */
+    Mode mode(@Nullable Mode asked, Instance instance) {
+        String mark = instance.metadata().get(MARK);
+        if (mark != null && !mark.equals("true") && !mark.equals("false")) {
+            throw new InvalidInstanceException(
+                    "the metadata entry " + MARK + " is '" + mark + "'; it has to be true or false where it is given");
         }
-        return markedMode.orElseGet(
-                () -> persistentApplications.stream().anyMatch(app -> Namespace.matches(app, instance.app()))
-                        ? Mode.PERSISTENT
-                        : Mode.EPHEMERAL);
-    }
-
-    private static Optional<Mode> markedMode(Map<String, String> metadata) {
-        String mark = metadata.get(MARK);
-        if (mark == null) {
-            return Optional.empty();
+        if (asked != null) {
+            return asked;
         }
-        return Optional.of(
-                switch (mark) {
-                    case "true" -> Mode.EPHEMERAL;
-                    case "false" -> Mode.PERSISTENT;
-                    default ->
-                        throw new InvalidInstanceException("the metadata entry " + MARK + " is '" + mark
-                                + "'; it has to be true or false where it is given");
-                });
+        boolean isPersistent = mark == null
+                ? persistentApplications.stream().anyMatch(app -> Namespace.matches(app, instance.app()))
+                : mark.equals("false");
+        return isPersistent ? Mode.PERSISTENT : Mode.EPHEMERAL;
     }
 
     /** The persistent form of an instance: the metadata has the mode and the address that registered it. */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Applies changes to the ephemeral instances of this node's replica. Thread-safe. */
 record EphemeralOperations(Replica replica) {
 
-    Outcome apply(Change change, Precondition precondition, Caller caller) {
+    Outcome apply(Change change, Caller caller) {
+        Precondition precondition = change.precondition();
         if (precondition instanceof Precondition.Entry) {
             throw new InvalidInstanceException(
                     "If-Match and If-None-Match are for persistent entries; an ephemeral instance has no version");

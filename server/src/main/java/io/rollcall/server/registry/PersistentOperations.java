@@ -21,24 +21,25 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
             "an ephemeral instance has this id, so a persistent registration of it is refused; cancel it, or change"
                     + " its mode with POST /api/v1/instances/{app}/{id}/mode?ephemeral=false";
 
-    Outcome apply(Change change, Precondition precondition, Caller caller) {
+    Outcome apply(Change change, Caller caller) {
         InstanceKey key = change.key();
         Namespace.requireStorable(key);
-        if (precondition instanceof Precondition.Registered) {
+        if (change.precondition() instanceof Precondition.Registered) {
             return new Outcome.Refused(
                     Outcome.Reason.WRONG_MODE, "a persistent entry has no lastDirtyTimestamp to compare");
         }
-        if (!entries.holds(key) && replica.get(key) != null) {
+        if (!entries.isPersistent(key) && replica.get(key) != null) {
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_EPHEMERAL);
         }
         if (change instanceof Change.PutMetadata put) {
             CheckSpec.requireNone(put.pairs());
-            return pending(entries.putMetadata(key, put.pairs(), caller.author()));
+            return pending(entries.proposals().putMetadata(key, put.pairs(), caller.author()));
         }
-        return pending(entries.propose(command(change, precondition, caller), caller.author()));
+        return pending(entries.proposals().propose(command(change, caller), caller.author()));
     }
 
-    private static Command command(Change change, Precondition precondition, Caller caller) {
+    private static Command command(Change change, Caller caller) {
+        Precondition precondition = change.precondition();
         Expected expected = precondition instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;
         if (change instanceof Change.Register register) {
             Instance instance = ConsistencyRules.persistent(register.incoming().instance(), caller.address());
@@ -62,22 +63,22 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
         if (entry != null) {
             return mode == Mode.PERSISTENT
                     ? new Outcome.Done()
-                    : pending(entries.release(entry, ConsistencyRules::ephemeral, caller.author()));
+                    : pending(entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author()));
         }
         LiveInstance live = replica.get(key);
         if (live == null || mode == Mode.EPHEMERAL) {
             return live == null ? new Outcome.NotFound() : new Outcome.Done();
         }
         Instance adopted = ConsistencyRules.persistent(live.encoded().instance(), null);
-        return pending(entries.propose(Command.adopt(adopted), caller.author()));
+        return pending(entries.proposals().propose(Command.adopt(adopted), caller.author()));
     }
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */
     Outcome afterCatchUp(InstanceKey key, Supplier<Outcome> decision) {
-        if (entries.store() == null || entries.holds(key) || replica.has(key)) {
+        if (entries.store() == null || entries.isPersistent(key) || replica.has(key)) {
             return decision.get();
         }
-        return new Outcome.Pending(entries.barrier()
+        return new Outcome.Pending(entries.proposals().barrier()
                 .thenApply(read -> read instanceof ProposeResult.Committed ? decision.get() : Outcome.of(read)));
     }
 

@@ -75,19 +75,14 @@ public final class Registry {
         }
         if (change instanceof Change.Register register) {
             return register(register, caller);
-        } else if (change instanceof Change.Cancel cancel) {
-            return change(cancel, cancel.mode(), cancel.precondition(), caller);
-        } else if (change instanceof Change.SetStatus set) {
-            return change(set, set.mode(), set.precondition(), caller);
-        } else if (change instanceof Change.ClearStatus clear) {
-            return change(clear, clear.mode(), clear.precondition(), caller);
-        } else if (change instanceof Change.PutMetadata put) {
-            ConsistencyRules.requireSettable(put.pairs());
-            return change(put, null, Precondition.NONE, caller);
         } else if (change instanceof Change.SetMode move) {
             return persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
+        } else if (change instanceof Change.Restore) {
+            return persistent.apply(change, caller);
+        } else if (change instanceof Change.PutMetadata put) {
+            ConsistencyRules.requireSettable(put.pairs());
         }
-        return persistent.apply(change, ((Change.Restore) change).precondition(), caller);
+        return change(change, caller);
     }
 
     /** Only changes that create an instance are refused, so that an operator can still empty a namespace. */
@@ -113,9 +108,9 @@ public final class Registry {
             return fromEurekaServer(register, caller);
         }
         if (mode(register) == Mode.PERSISTENT) {
-            return persistent.apply(register, register.precondition(), caller);
+            return persistent.apply(register, caller);
         }
-        if (entries.holds(key) && !(register.precondition() instanceof Precondition.Entry)) {
+        if (entries.isPersistent(key) && !(register.precondition() instanceof Precondition.Entry)) {
             history.add(
                     key,
                     EventType.CONFLICT,
@@ -123,37 +118,38 @@ public final class Registry {
                     caller.author());
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_PERSISTENT);
         }
-        return ephemeral.apply(register, register.precondition(), caller);
+        return ephemeral.apply(register, caller);
     }
 
     /** A Eureka server holds leases, so its instances are ephemeral. Its change of a persistent id has no effect. */
     private Outcome fromEurekaServer(Change change, Caller caller) {
-        return entries.holds(change.key()) ? new Outcome.Done() : ephemeral.apply(change, Precondition.NONE, caller);
+        return entries.isPersistent(change.key()) ? new Outcome.Done() : ephemeral.apply(change, caller);
     }
 
     /** Changes an existing instance. */
-    private Outcome change(Change change, @Nullable Mode asked, Precondition precondition, Caller caller) {
+    private Outcome change(Change change, Caller caller) {
         InstanceKey key = change.key();
+        Mode asked = change.mode();
         if (caller.isEurekaServer()) {
             return fromEurekaServer(change, caller);
         }
-        if (asked == null && precondition instanceof Precondition.None) {
+        if (asked == null && change.precondition() instanceof Precondition.None) {
             return persistent.afterCatchUp(
                     key,
-                    () -> entries.holds(key)
-                            ? persistent.apply(change, precondition, caller)
-                            : ephemeral.apply(change, precondition, caller));
+                    () -> entries.isPersistent(key)
+                            ? persistent.apply(change, caller)
+                            : ephemeral.apply(change, caller));
         }
         // Only entries have versions, so such a request can concern an entry that this node has not received yet.
-        boolean wantsEntry = precondition instanceof Precondition.Entry;
-        if (asked == Mode.PERSISTENT || (asked == null && wantsEntry && (entries.holds(key) || get(key) == null))) {
-            return persistent.apply(change, precondition, caller);
+        boolean wantsEntry = change.precondition() instanceof Precondition.Entry;
+        if (asked == Mode.PERSISTENT || (asked == null && wantsEntry && (entries.isPersistent(key) || get(key) == null))) {
+            return persistent.apply(change, caller);
         }
-        return entries.holds(key) && !wantsEntry
+        return entries.isPersistent(key) && !wantsEntry
                 ? new Outcome.Refused(
                         Outcome.Reason.WRONG_MODE,
                         Namespace.shown(key) + " is persistent; say ephemeral=false, or nothing")
-                : ephemeral.apply(change, precondition, caller);
+                : ephemeral.apply(change, caller);
     }
 
     /**
@@ -168,7 +164,7 @@ public final class Registry {
         if (refusal != null) {
             return refusal;
         }
-        boolean isPersistent = entries.holds(key);
+        boolean isPersistent = entries.isPersistent(key);
         // The group may have released a persistent id without this node knowing yet. The home of the ephemeral instance
         // then needs the renewal.
         if (isPersistent && !replica.has(key)) {
@@ -187,8 +183,7 @@ public final class Registry {
 
     /** The mode that a client's registration gets. */
     public Mode mode(Change.Register register) {
-        return rules.mode(
-                Optional.ofNullable(register.mode()), register.incoming().instance());
+        return rules.mode(register.mode(), register.incoming().instance());
     }
 
     public @Nullable LiveInstance get(InstanceKey key) {
@@ -203,12 +198,12 @@ public final class Registry {
 
     /** Succeeds once this node has applied every change that the log had committed before the call. */
     public CompletableFuture<Outcome> catchUp() {
-        return entries.barrier().thenApply(Outcome::of);
+        return entries.proposals().barrier().thenApply(Outcome::of);
     }
 
     /** The status that the health check of a persistent entry has found. */
     public @Nullable InstanceStatus health(InstanceKey key) {
-        return entries.holds(key) ? replica.noted(key) : null;
+        return entries.isPersistent(key) ? replica.noted(key) : null;
     }
 
     public Optional<CheckState> check(InstanceKey key) {

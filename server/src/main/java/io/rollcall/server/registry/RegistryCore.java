@@ -70,18 +70,23 @@ public record RegistryCore(
         InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));
         budget.report(Share.HISTORY, history::bytes);
         PersistentEntries entries = new PersistentEntries(publisher, env.entryLoop, history);
+        publisher.prefer(entries);
         Replica replica = new Replica(
                 self,
                 replicaSettings(config),
                 env.wall,
                 env.nanos,
                 DigestKey.drawn(self.incarnation(), env.random),
-                entries.ephemeralChanges(),
-                entries.keys());
-        replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::holds));
+                publisher,
+                entries);
+        replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::isPersistent));
         RegistryReader reader =
                 new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
-        RegistryLimits.enforce(config, budget, replica, entries, reader, history);
+        budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
+        replica.limitBy(new RegistryLimits(
+                config, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
+        // The proposals record their own refusals, because they know the author.
+        entries.proposals().limitBy(new RegistryLimits(config, budget, replica, entries, reader, key -> {}));
         Registry registry = new Registry(
                 replica,
                 entries,

@@ -1,5 +1,7 @@
 package io.rollcall.server.registry;
 
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Namespace;
@@ -20,10 +22,19 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace, their share of the
- * heap budget, and the size to which one can grow. Thread-safe.
+ * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace,
+ * their share of the heap budget, and the size to which one can grow. Thread-safe.
+ *
+ * @param refused receives the key of each refused instance
  */
-public final class RegistryLimits implements GrowthLimits {
+record RegistryLimits(
+        Config config,
+        HeapBudget budget,
+        Replica replica,
+        PersistentEntries entries,
+        RegistryReader reader,
+        Consumer<InstanceKey> refused)
+        implements GrowthLimits {
     /** Growth of a known instance that counts as a repetition, such as by a longer host name. It may use the reserve. */
     private static final int REPETITION_BYTES = 256;
 
@@ -33,56 +44,12 @@ public final class RegistryLimits implements GrowthLimits {
     /** Namespaces with instances, apart from {@code public}. */
     static final int MAX_NAMESPACES = 1_000;
 
-    private final RegistryReader reader;
-    private final int maxPerNamespace;
-    private final Replica replica;
-    private final PersistentEntries entries;
-    private final Consumer<InstanceKey> refused;
-    private final HeapBudget budget;
-    private final int maxInstances;
-    private final int maxDocumentKib;
-
-    private RegistryLimits(
-            Config config,
-            HeapBudget budget,
-            Replica replica,
-            PersistentEntries entries,
-            RegistryReader reader,
-            Consumer<InstanceKey> refused) {
-        this.reader = reader;
-        this.maxPerNamespace = config.get(Keys.LIMIT_NAMESPACE_INSTANCES);
-        this.replica = replica;
-        this.entries = entries;
-        this.refused = refused;
-        this.budget = budget;
-        this.maxInstances = config.get(Keys.LIMIT_INSTANCES);
-        this.maxDocumentKib = config.get(Keys.LIMIT_DOCUMENT);
-    }
-
-    /** Makes both stores report to the budget, and ask the limits before they grow. */
-    public static void enforce(
-            Config config,
-            HeapBudget budget,
-            Replica replica,
-            PersistentEntries entries,
-            RegistryReader reader,
-            InstanceHistory history) {
-
-        budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
-        replica.limitBy(new RegistryLimits(
-                config, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
-        // The entries record their own refusals, because they know the author.
-        entries.limitBy(new RegistryLimits(config, budget, replica, entries, reader, key -> {}));
-    }
-
     @Override
     public void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {
-        if (isNew && replica.size() + entries.sizeWithProposed() >= maxInstances) {
+        String tooMany = isNew ? tooMany(key) : null;
+        if (tooMany != null) {
             replica.counters().count(ReplicationCounter.REFUSED_FULL);
-            throw refusal(key, "the registry holds " + maxInstances + " instances, as many as limits.instances allows");
-        }
-        if (isNew && !Namespace.PUBLIC.contains(key)) {
-            admitTo(Namespace.of(key), key);
+            throw refusal(key, tooMany);
         }
         boolean usesReserve = origin == RequestOrigin.EUREKA_PEER || (!isNew && bytes <= REPETITION_BYTES);
         if (bytes > (usesReserve ? budget.roomWithReserve() : budget.room(Share.REGISTRY))) {
@@ -90,26 +57,30 @@ public final class RegistryLimits implements GrowthLimits {
         }
     }
 
-    private void admitTo(Namespace namespace, InstanceKey key) {
-        if (maxPerNamespace > 0
-                && reader.size(namespace) + entries.proposed().getOrDefault(namespace, 0) >= maxPerNamespace) {
-            replica.counters().count(ReplicationCounter.REFUSED_FULL);
-            throw refusal(
-                    key,
-                    "the namespace " + namespace + " holds " + maxPerNamespace
-                            + " instances, as many as limits.instances-per-namespace allows");
+    /** Names the limit on the number of instances or namespaces that a new instance would pass; null if none. */
+    private @Nullable String tooMany(InstanceKey key) {
+        int max = config.get(Keys.LIMIT_INSTANCES);
+        if (replica.size() + entries.size() + entries.proposals().instances() >= max) {
+            return "the registry holds " + max + " instances, as many as limits.instances allows";
         }
-        if (!reader.exists(namespace) && !entries.proposed().containsKey(namespace)) {
-            Set<Namespace> all = new HashSet<>(reader.namespaces().keySet());
-            all.addAll(entries.proposed().keySet());
-            if (all.size() > MAX_NAMESPACES) {
-                replica.counters().count(ReplicationCounter.REFUSED_FULL);
-                throw refusal(
-                        key,
-                        "the registry has " + MAX_NAMESPACES
-                                + " namespaces, which is the limit; one ends with its last instance");
-            }
+        return Namespace.PUBLIC.contains(key) ? null : tooMany(Namespace.of(key));
+    }
+
+    private @Nullable String tooMany(Namespace namespace) {
+        int max = config.get(Keys.LIMIT_NAMESPACE_INSTANCES);
+        Map<Namespace, Integer> proposed = entries.proposals().byNamespace();
+        if (max > 0 && reader.size(namespace) + proposed.getOrDefault(namespace, 0) >= max) {
+            return "the namespace " + namespace + " holds " + max
+                    + " instances, as many as limits.instances-per-namespace allows";
         }
+        if (reader.exists(namespace) || proposed.containsKey(namespace)) {
+            return null;
+        }
+        Set<Namespace> all = new HashSet<>(reader.namespaces().keySet());
+        all.addAll(proposed.keySet());
+        return all.size() > MAX_NAMESPACES
+                ? "the registry has " + MAX_NAMESPACES + " namespaces, which is the limit; one ends with its last instance"
+                : null;
     }
 
     @Override
@@ -129,6 +100,7 @@ public final class RegistryLimits implements GrowthLimits {
 
     @Override
     public void admitGrown(int statementBytes) {
+        int maxDocumentKib = config.get(Keys.LIMIT_DOCUMENT);
         if (statementBytes > maxDocumentKib * 1_024) {
             throw new InvalidInstanceException("with this metadata the instance would have " + statementBytes
                     + " bytes, more than the " + maxDocumentKib + " KiB that limits.document-kib allows");

@@ -40,15 +40,15 @@ public record EntryHistory(InstanceHistory history) {
     }
 
     /**
-     * Makes a proposal, and attributes the change to its author once it is committed.
+     * Attributes a proposed change to its author once it is committed.
      *
-     * @param before the version of the entry, 0 if there is none. A proposal that changes nothing does not raise it
+     * @param before the entry before the proposal. A proposal that changes nothing does not raise its version
      */
     public CompletableFuture<ProposeResult> attributed(
-            InstanceKey key, long before, String author, Supplier<CompletableFuture<ProposeResult>> proposal) {
-
-        return proposal.get().thenApply(answer -> {
-            if (answer instanceof ProposeResult.Committed committed && committed.version() > before) {
+            InstanceKey key, @Nullable PersistentEntry before, String author, CompletableFuture<ProposeResult> proposal) {
+        long version = before == null ? 0 : before.version();
+        return proposal.thenApply(answer -> {
+            if (answer instanceof ProposeResult.Committed committed && committed.version() > version) {
                 history.attribute(key, new Dot(LOG, committed.version()), author);
             } else if (answer instanceof ProposeResult.Full) {
                 history.refused(key, author);

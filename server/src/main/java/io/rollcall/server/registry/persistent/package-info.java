@@ -1,6 +1,6 @@
 /**
- * Merges persistent entries from the Raft log with ephemeral instances into the view that clients read. A committed
- * entry wins, and an ephemeral instance of the same id is removed.
+ * Persistent entries: proposals to the Raft log, and the entries that it has committed. A committed entry wins, and an
+ * ephemeral instance of the same id is removed.
  */
 @NullMarked
 package io.rollcall.server.registry.persistent;

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.view;
 
+import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
@@ -20,7 +21,10 @@ import java.util.stream.Collectors;
 /**
  * Holds the current {@link RegistryView} of each namespace. The next read after a change adds the change to the view, so clients find
  * their own registration in the next answer. Several changes between two reads are added together: a new node copies
- * the whole registry before its first reader. Changes are serialized; any thread may read.
+ * the whole registry before its first reader.
+ *
+ * <p>The replica and the Raft log report their changes from their own threads, and may hold their own locks. This class
+ * puts them into one order. If an id is in both, the view shows the persistent entry. Any thread may read.
  */
 public final class ViewPublisher implements ChangeListener {
     /** Most changes to add or remove under the lock at once. Others wait a millisecond or two for it. */
@@ -38,6 +42,11 @@ public final class ViewPublisher implements ChangeListener {
     private final long retentionNanos;
     private final ChangeTimes times = new ChangeTimes();
     private final ChangeFeed changes = new ChangeFeed();
+
+    /** Orders the changes. Readers never wait for it, only for the monitor of this object, which is taken later. */
+    private final Object writing = new Object();
+
+    private volatile PersistentKeys persistent = PersistentKeys.NONE;
 
     /** The namespaces with instances or recent changes, and always {@code public}. */
     private final Map<Namespace, NamespaceView> namespaces = new ConcurrentHashMap<>();
@@ -60,8 +69,32 @@ public final class ViewPublisher implements ChangeListener {
         return changes;
     }
 
+    /** Sets the persistent entries, which hide the ephemeral instances of their ids. */
+    public void prefer(PersistentKeys entries) {
+        persistent = entries;
+    }
+
+    /** Receives a change of the replica. */
     @Override
-    public void changed(LiveInstance changed) {
+    public void changed(LiveInstance ephemeral) {
+        synchronized (writing) {
+            if (!persistent.isPersistent(ephemeral.key())) {
+                show(ephemeral);
+            } else if (ephemeral.action() != ActionType.DELETED) {
+                persistent.duplicateHidden(ephemeral.key());
+            }
+        }
+    }
+
+    /** Runs a task while no other thread changes an instance of the view. */
+    public void locked(Runnable task) {
+        synchronized (writing) {
+            task.run();
+        }
+    }
+
+    /** Adds a change to the view, and tells the subscribers. The caller holds the lock of {@link #locked}. */
+    public void show(LiveInstance changed) {
         publish(DataCenterCorrection.of(changed));
         changes.publish(changed.key());
     }

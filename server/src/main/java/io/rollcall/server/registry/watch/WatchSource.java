@@ -26,7 +26,7 @@ public final class WatchSource {
     private final Replica replica;
     private final PersistentEntries entries;
     private final BooleanSupplier mayBeRead;
-    /** Guarded by the lock under which the view changes; {@link PersistentEntries#atOneMoment} holds it too. */
+    /** Guarded by the lock of {@link ViewPublisher#locked}, under which the view changes. */
     private Map<Namespace, Set<InstanceKey>> changedKeys = new HashMap<>();
 
     /** When the first of these keys was added. Guarded by the same lock. */
@@ -34,10 +34,7 @@ public final class WatchSource {
 
     private long rounds;
 
-    /**
-     * @param publisher receives the changes of {@code entries}, which include those of {@code replica}
-     * @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before
-     */
+    /** @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before */
     public WatchSource(ViewPublisher publisher, Replica replica, PersistentEntries entries, BooleanSupplier mayBeRead) {
         this.publisher = publisher;
         this.replica = replica;
@@ -87,10 +84,10 @@ public final class WatchSource {
             catchUp.find(snapshot);
             ReaderPosition position = snapshot.position();
             // Last, so that a failure above does not lose the changed keys.
-            entries.atOneMoment(seq -> {
+            publisher.locked(() -> {
                 Map<Namespace, RegistryView> views =
                         watched.stream().collect(Collectors.toMap(name -> name, publisher::current));
-                captured[0] = new Round(number, changedKeys, views, position, seq, minute, changedAt);
+                captured[0] = new Round(number, changedKeys, views, position, entries.seq(), minute, changedAt);
                 changedKeys = new HashMap<>();
             });
         });
@@ -99,14 +96,7 @@ public final class WatchSource {
 
     /** Whether the view includes these writes; {@code raft} is 0 without a change to a persistent entry. */
     boolean includes(Vector ephemeral, long raft) {
-        if (!replica.protocol().lacking(ephemeral).reached().isEmpty()) {
-            return false;
-        }
-        if (raft == 0 || entries.store() == null) {
-            return true;
-        }
-        boolean[] shown = new boolean[1];
-        entries.atOneMoment(seq -> shown[0] = seq >= raft);
-        return shown[0];
+        return replica.protocol().lacking(ephemeral).reached().isEmpty()
+                && (entries.store() == null || entries.seq() >= raft);
     }
 }

@@ -17,6 +17,7 @@ import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +43,7 @@ class DemoTest {
     private final InstanceHistory history = new InstanceHistory(wall, 0);
     private final Registry registry = new Registry(
             replica,
-            new PersistentEntries(change -> {}, loop, history),
+            new PersistentEntries(ViewFixtures.publisher(), loop, history),
             new ConsistencyRules(List.of()),
             caller -> true,
             history,

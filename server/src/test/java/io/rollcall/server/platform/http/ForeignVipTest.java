@@ -70,7 +70,7 @@ class ForeignVipTest {
 
             send(node, "POST", NATIVE + "/mode?ephemeral=false", "").expect(403);
 
-            assertThat(node.entries.holds(key)).isFalse();
+            assertThat(node.entries.isPersistent(key)).isFalse();
         }
     }
 

@@ -30,7 +30,7 @@ abstract class PersistentInstanceRequests {
     }
 
     boolean isPersistent(String app, String id) {
-        return node.entries.holds(new InstanceKey(app, id));
+        return node.entries.isPersistent(new InstanceKey(app, id));
     }
 
     InstanceStatus status() {

@@ -197,7 +197,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         register(db(), "");
         node.replica.onClientChange(words::add);
 
-        var committed = node.entries.propose(
+        var committed = node.entries.proposals().propose(
                 Command.register(db().withMetadata(Map.of("rollcall.ephemeral", "false")), Expected.ANYTHING), "");
 
         assertThat(committed).isCompleted();

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
@@ -28,6 +29,7 @@ final class WatchRig {
     final ManualLoop loop = new ManualLoop();
     final WatchHub hub;
     final Replica replica;
+    final PersistentEntries entries;
     Function<LiveInstance, byte[]> json =
             shown -> utf8("{\"id\":\"" + shown.key().id() + "\"}");
 
@@ -41,6 +43,7 @@ final class WatchRig {
                 caller -> true,
                 () -> true);
         replica = core.replica();
+        entries = core.entries();
         // A hub of its own, because the tests decide how an instance is rendered.
         hub = new WatchHub(core.source(), shown -> json.apply(shown), loop, wall, config);
     }

@@ -1,0 +1,150 @@
+package io.rollcall.server.registry.persistent;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.client.wire.WritableText;
+import io.rollcall.raft.PersistentStore;
+import io.rollcall.raft.entry.Command;
+import io.rollcall.raft.entry.Expected;
+import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.raft.entry.ProposeResult;
+import io.rollcall.replication.replica.state.GrowthLimits;
+import io.rollcall.replication.replica.state.RegistryFullException;
+import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.registry.history.EntryHistory;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Proposes changes of persistent entries to the log, within the limits of the registry. What a proposal adds counts from
+ * its admission until its answer, so that concurrent proposals cannot pass a limit together. Thread-safe.
+ */
+public final class EntryProposals {
+    private final PersistentEntries entries;
+    private final ReleasedInstances released;
+    private final EntryHistory history;
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicInteger instances = new AtomicInteger();
+    private final Map<Namespace, Integer> byNamespace = new ConcurrentHashMap<>();
+    private volatile GrowthLimits limits = GrowthLimits.UNLIMITED;
+
+    EntryProposals(PersistentEntries entries, ReleasedInstances released, EntryHistory history) {
+        this.entries = entries;
+        this.released = released;
+        this.history = history;
+    }
+
+    /** Sets the limits for all later proposals. Committed entries are never refused. */
+    public void limitBy(GrowthLimits newLimits) {
+        limits = newLimits;
+    }
+
+    public CompletableFuture<ProposeResult> propose(Command command, String author) {
+        InstanceKey key = command.key();
+        PersistentEntry before = entries.entry(key);
+        long added = command.statement()
+                .map(stated -> EntryFootprint.of(key, stated) - EntryFootprint.of(before))
+                .orElse(0L);
+        boolean isNew = before == null && command instanceof Command.Register;
+        return history.attributed(key, before, author, ifAdmitted(key, added, isNew, store -> store.propose(command)));
+    }
+
+    /**
+     * Proposes the release of an entry and registers its instance as ephemeral here once the release is applied. The
+     * instance is kept even if the result of the proposal is unknown, because the release may still be applied later.
+     */
+    public CompletableFuture<ProposeResult> release(
+            PersistentEntry entry, UnaryOperator<Instance> toEphemeral, String author) {
+        ReleasedInstances.Release release = released.expect(entry, toEphemeral);
+        return propose(new Command.Release(entry.key(), Expected.version(entry.version())), author)
+                .thenCompose(result -> result instanceof ProposeResult.Committed
+                        ? released.whenShown(release).thenApply(shown -> result)
+                        : CompletableFuture.completedFuture(result));
+    }
+
+    /** Throws {@link io.rollcall.client.model.InvalidInstanceException} if the entry would be invalid or too large. */
+    public CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs, String author) {
+        PersistentEntry before = entries.entry(key);
+        long added = before == null ? 0 : addedBy(pairs, before);
+        return history.attributed(
+                key, before, author, ifAdmitted(key, added, false, store -> store.putMetadata(key, pairs)));
+    }
+
+    private long addedBy(Map<String, String> pairs, PersistentEntry before) {
+        Instance merged = before.instance().withMoreMetadata(pairs);
+        WritableText.requirePairs("metadata", merged.metadata());
+        EncodedInstance after = PersistentEntry.encode(merged);
+        long added = EntryFootprint.of(before.key(), after) - EntryFootprint.of(before);
+        if (added > 0) {
+            limits.admitGrown(after.members().length);
+        }
+        return added;
+    }
+
+    public CompletableFuture<ProposeResult> barrier() {
+        PersistentStore store = entries.store();
+        return store == null ? refused() : store.barrier();
+    }
+
+    /** Starts a proposal if the registry has room for {@code added} bytes, and for one more instance if it is new. */
+    private CompletableFuture<ProposeResult> ifAdmitted(
+            InstanceKey key, long added, boolean isNew, Function<PersistentStore, CompletableFuture<ProposeResult>> proposal) {
+        PersistentStore store = entries.store();
+        if (store == null) {
+            return refused();
+        }
+        if (added <= 0) {
+            return proposal.apply(store);
+        }
+        try {
+            reserve(key, added, isNew);
+        } catch (RegistryFullException full) {
+            return CompletableFuture.completedFuture(new ProposeResult.Full(String.valueOf(full.getMessage())));
+        }
+        return proposal.apply(store).whenComplete((result, failure) -> {
+            bytes.addAndGet(-added);
+            if (isNew) {
+                count(key, -1);
+            }
+        });
+    }
+
+    private synchronized void reserve(InstanceKey key, long added, boolean isNew) {
+        limits.admit(key, added, isNew, RequestOrigin.CLIENT);
+        bytes.addAndGet(added);
+        if (isNew) {
+            count(key, 1);
+        }
+    }
+
+    private void count(InstanceKey key, int more) {
+        instances.addAndGet(more);
+        byNamespace.merge(Namespace.of(key), more, (before, added) -> before + added == 0 ? null : before + added);
+    }
+
+    private CompletableFuture<ProposeResult> refused() {
+        return CompletableFuture.completedFuture(new ProposeResult.Refused(entries.missingBecause()));
+    }
+
+    /** The number of new entries that this node has proposed, until the store answers. */
+    public int instances() {
+        return instances.get();
+    }
+
+    /** The same by namespace. */
+    public Map<Namespace, Integer> byNamespace() {
+        return Collections.unmodifiableMap(byNamespace);
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+}
