@@ -22,11 +22,9 @@ import java.util.TreeSet;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the health checks of the persistent entries from the parts of a node. */
-final class EntryHealthChecks {
-    private EntryHealthChecks() {}
-
-    static CheckScheduler scheduler(
+/** The health checks of the persistent entries, made from the parts of a node. */
+record EntryHealthChecks(CheckScheduler scheduler, NetworkDialer dialer) {
+    static EntryHealthChecks create(
             Config config, Environment environment, Replica replica, PersistentStore store, Peers peers) {
         Loop loop = environment.loop("health-checks");
         int parallel = config.get(Keys.HEALTH_PARALLEL);
@@ -48,7 +46,7 @@ final class EntryHealthChecks {
                 replica.note(key, verdict);
             }
         };
-        return new CheckScheduler(
+        CheckScheduler scheduler = new CheckScheduler(
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 dialer,
@@ -56,6 +54,7 @@ final class EntryHealthChecks {
                 config.get(Keys.NAME),
                 () -> checkingNodes(readyNodes(peers.view()), store.status().members()),
                 notes);
+        return new EntryHealthChecks(scheduler, dialer);
     }
 
     /** Names of the ready nodes: this node if it is ready, and the peers that it can reach. */

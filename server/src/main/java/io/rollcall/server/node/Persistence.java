@@ -35,7 +35,7 @@ final class Persistence implements AutoCloseable {
     private final Optional<RaftSettings> settings;
     private volatile @Nullable Started started;
 
-    private record Started(PersistentStore store, StoreCatchUp catchUp) {}
+    private record Started(PersistentStore store, StoreCatchUp catchUp, EntryHealthChecks checks) {}
 
     Persistence(Config config, Environment environment, RegistryCore core, Loop loop) {
         this.environment = environment;
@@ -59,10 +59,10 @@ final class Persistence implements AutoCloseable {
                 RaftEnvironment.of(environment.wall(), environment.random())
                         .withNodes(node -> urlOf(node, peers.view(), port))
                         .withHeap(new EntryHeap(core.budget(), core.replica()))));
-        CheckScheduler checks = EntryHealthChecks.scheduler(config, environment, core.replica(), store, peers);
+        EntryHealthChecks checks = EntryHealthChecks.create(config, environment, core.replica(), store, peers);
         StoreCatchUp catchUp = new StoreCatchUp(config, store, loop);
-        started = new Started(store, catchUp);
-        core.entries().join(core.replica(), store, checks);
+        started = new Started(store, catchUp, checks);
+        core.entries().join(core.replica(), store, checks.scheduler());
         catchUp.start();
     }
 
@@ -131,6 +131,7 @@ final class Persistence implements AutoCloseable {
     public void close() {
         Started parts = started;
         if (parts != null) {
+            parts.checks.dialer().close();
             parts.store.close();
         }
     }

@@ -1,5 +1,11 @@
 package io.rollcall.server.registry.persistent;
 
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -17,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a complete node with a real Raft log and real health checks. */
+/** Runs a complete node with real health checks. */
 class CheckedEntriesTest {
     private static final String DB = "/api/v1/instances/DB/db-1";
 
@@ -25,95 +31,106 @@ class CheckedEntriesTest {
     Path directory = Path.of(".");
 
     @AutoClose
-    private LocalNode node;
+    private ServerSocket target;
 
     @BeforeEach
-    void start() {
-        node = started();
+    void listen() throws IOException {
+        target = new ServerSocket(Ports.free(), 50, InetAddress.getLoopbackAddress());
     }
 
-    private LocalNode started() {
-        return LocalNode.inRealTime(
-                "data-dir=" + directory,
-                "health.checks=DB: tcp interval=1s timeout=500ms unhealthy-after=2 healthy-after=1");
+    private LocalNode withRaftLog() {
+        return LocalNode.inRealTime("data-dir=" + directory);
     }
 
-    private HttpAnswer register(String address, int port, Map<String, String> metadata) {
+    private HttpAnswer register(LocalNode node, Map<String, String> metadata) {
         InstanceBody body = InstanceBody.empty()
                 .with("hostName", "db.example")
-                .with("ipAddr", address)
-                .with("port", Map.of("$", port, "@enabled", "true"))
+                .with("ipAddr", "127.0.0.1")
+                .with("port", Map.of("$", target.getLocalPort(), "@enabled", "true"))
                 .with("metadata", metadata);
         return node.putJson(DB + "?ephemeral=false", body);
     }
 
-    private String shownStatus() {
+    private static String shownStatus(LocalNode node) {
         return node.json("/eureka/apps/DB").at("/application/instance/0/status").asText();
-    }
-
-    private void awaitShown(String status) {
-        Eventually.until(() -> shownStatus().equals(status));
     }
 
     @Test
     @Tag("system")
     void an_unreachable_entry_is_shown_as_down_and_later_as_up_without_a_log_entry() throws Exception {
-        int port = Ports.free();
-        ServerSocket listening = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-        register("127.0.0.1", port, Map.of()).expect(200);
-        Eventually.until(() -> node.json(DB).path("health").asText().equals("UP"));
-        long seq = node.json("/api/v1/raft").path("seq").asLong();
+        try (LocalNode node = LocalNode.inRealTime(
+                "data-dir=" + directory,
+                "health.checks=DB: tcp interval=1s timeout=500ms unhealthy-after=2 healthy-after=1")) {
+            register(node, Map.of()).expect(200);
+            Eventually.until(() -> node.json(DB).path("health").asText().equals("UP"));
+            long seq = node.json("/api/v1/raft").path("seq").asLong();
 
-        listening.close();
-        awaitShown("DOWN");
-        assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("CHECKED");
-        assertThat(node.json("/api/v1/applications/DB")
-                        .at("/instances/0/health")
-                        .asText())
-                .isEqualTo("DOWN");
+            int port = target.getLocalPort();
+            target.close();
+            Eventually.until(() -> shownStatus(node).equals("DOWN"));
+            assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("CHECKED");
+            assertThat(node.json("/api/v1/applications/DB").at("/instances/0/health").asText()).isEqualTo("DOWN");
 
-        try (ServerSocket again = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
-            awaitShown("UP");
-            assertThat(again.isBound()).isTrue();
+            target = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+            Eventually.until(() -> shownStatus(node).equals("UP"));
+            assertThat(node.json("/api/v1/raft").path("seq").asLong()).isEqualTo(seq);
         }
-        assertThat(node.json("/api/v1/raft").path("seq").asLong()).isEqualTo(seq);
     }
 
     @Test
     void a_check_outside_the_allowed_networks_is_refused_and_reported() {
-        register("10.99.0.1", 5432, Map.of()).expect(200);
+        try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
+            register(node, Map.of("rollcall.check", "tcp")).expect(200);
+            node.pass(Duration.ofSeconds(1));
 
-        Eventually.until(() -> node.json(DB).at("/check/standing").asText().equals("REFUSED"));
-        assertThat(node.json(DB).at("/check/says").asText()).contains("health.allow");
-        assertThat(node.json(DB).path("health").isNull()).isTrue();
-        assertThat(node.json("/api/v1/cluster").at("/counters/health.refused").asLong())
-                .as("the counter for alerts")
-                .isPositive();
-        assertThat(shownStatus()).isEqualTo("UP");
+            assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("REFUSED");
+            assertThat(node.json(DB).at("/check/says").asText()).contains("health.allow");
+            assertThat(node.json(DB).path("health").isNull()).isTrue();
+            assertThat(node.json("/api/v1/cluster").at("/counters/health.refused").asLong())
+                    .as("the counter for alerts")
+                    .isPositive();
+            assertThat(shownStatus(node)).isEqualTo("UP");
+        }
+    }
+
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_node_that_stops_closes_the_connection_of_a_running_check() throws IOException {
+        Socket check;
+        try (LocalNode node = new LocalNode("health.enabled=true")) {
+            register(node, Map.of("rollcall.check", "http", "rollcall.check.timeout", "5s")).expect(200);
+            node.pass(Duration.ofSeconds(2));
+            check = target.accept();
+            assertThat(check.getInputStream().readNBytes(3)).asString().isEqualTo("GET");
+        }
+
+        try (check) {
+            assertThat(check.getInputStream().readAllBytes()).asString().endsWith("\r\n\r\n");
+        }
     }
 
     @Test
     void a_registration_with_an_invalid_check_is_rejected() {
-        Map<String, String> bad = Map.of("rollcall.check", "http", "rollcall.check.path", "http://169.254.169.254/");
-
-        register("127.0.0.1", 5432, bad).expectProblem(400, "rollcall.check.path");
-        assertThat(node.json("/api/v1/raft").path("state").asText())
-                .as("the Raft group has not started")
-                .isEqualTo("ASLEEP");
+        String url = "http://127.0.0.1:" + target.getLocalPort() + "/";
+        try (LocalNode node = withRaftLog()) {
+            register(node, Map.of("rollcall.check", "http", "rollcall.check.path", url))
+                    .expectProblem(400, "rollcall.check.path");
+            assertThat(node.json("/api/v1/raft").path("state").asText())
+                    .as("the Raft group has not started")
+                    .isEqualTo("ASLEEP");
+        }
     }
 
     @Test
-    void a_restarted_node_answers_no_reads_before_it_has_its_entries() throws Exception {
-        register("127.0.0.1", Ports.free(), Map.of("rollcall.check", "none")).expect(200);
-        node.close();
+    void a_restarted_node_answers_no_reads_before_it_has_its_entries() {
+        try (LocalNode node = withRaftLog()) {
+            register(node, Map.of()).expect(200);
+        }
 
-        node = started();
-        Eventually.asserted(() -> {
-            HttpAnswer read = node.get("/eureka/apps");
-            assertThat(read.status() == 200 && !read.text().contains("db-1"))
-                    .as("a list without the committed entry: %s", read.text())
-                    .isFalse();
-            assertThat(read.status()).isEqualTo(200);
-        });
+        try (LocalNode node = withRaftLog()) {
+            HttpAnswer first = Eventually.present(
+                    "a list", () -> Optional.of(node.get("/eureka/apps")).filter(read -> read.status() == 200));
+            assertThat(first.text()).contains("db-1");
+        }
     }
 }
