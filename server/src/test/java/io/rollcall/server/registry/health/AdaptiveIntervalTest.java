@@ -1,7 +1,6 @@
 package io.rollcall.server.registry.health;
 
-import static io.rollcall.client.model.InstanceStatus.DOWN;
-import static io.rollcall.client.model.InstanceStatus.UP;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
@@ -18,34 +17,31 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AdaptiveIntervalTest {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    static Stream<Arguments> rows() {
-        return Stream.of(
-                // A new entry: one good result, or the threshold of bad ones.
-                Arguments.of(null, "+", UP),
-                Arguments.of(null, "-", null),
-                Arguments.of(null, "--", null),
-                Arguments.of(null, "---", DOWN),
-                Arguments.of(null, "--+", UP),
-                // An entry that is UP.
-                Arguments.of(UP, "", UP),
-                Arguments.of(UP, "--", UP),
-                Arguments.of(UP, "---", DOWN),
-                Arguments.of(UP, "--+--", UP),
-                Arguments.of(UP, "--+---", DOWN),
-                // An entry that is DOWN.
-                Arguments.of(DOWN, "", DOWN),
-                Arguments.of(DOWN, "+", DOWN),
-                Arguments.of(DOWN, "++", UP),
-                Arguments.of(DOWN, "+-+", DOWN),
-                Arguments.of(DOWN, "+-++", UP),
-                Arguments.of(DOWN, "++--", UP),
-                Arguments.of(DOWN, "++---", DOWN),
-                // A stored status that no check sets is ignored.
-                Arguments.of(InstanceStatus.OUT_OF_SERVICE, "+", UP));
-    }
-
     @ParameterizedTest
-    @MethodSource("rows")
+    @CsvSource({
+        // A new entry: one good result, or the threshold of bad ones.
+        ", +, UP",
+        ", -, ",
+        ", --, ",
+        ", ---, DOWN",
+        ", --+, UP",
+        // An entry that is UP.
+        "UP, '', UP",
+        "UP, --, UP",
+        "UP, ---, DOWN",
+        "UP, --+--, UP",
+        "UP, --+---, DOWN",
+        // An entry that is DOWN.
+        "DOWN, '', DOWN",
+        "DOWN, +, DOWN",
+        "DOWN, ++, UP",
+        "DOWN, +-+, DOWN",
+        "DOWN, +-++, UP",
+        "DOWN, ++--, UP",
+        "DOWN, ++---, DOWN",
+        // A stored status that no check sets is ignored.
+        "OUT_OF_SERVICE, +, UP",
+    })
     void a_verdict_changes_at_its_threshold(
             @Nullable InstanceStatus held, String results, @Nullable InstanceStatus verdict) {
         HealthVerdict after = HealthVerdict.startingFrom(held);

@@ -1,5 +1,10 @@
 package io.rollcall.server.registry.health;
 
+import io.rollcall.client.loop.Loop;
+import io.rollcall.testkit.Eventually;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.loop.ThreadLoop;
@@ -19,29 +24,58 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
-/** A network dialer for tests on loopback. */
-final class DialerRig implements AutoCloseable {
-    /** Timeout for targets that answer; long enough for a busy machine. */
-    static final Duration PATIENT = Duration.ofSeconds(30);
+/** A network dialer for tests on loopback. Its clock stands still, so no dial times out unless a test lets it. */
+final class DialerRig implements Loop, AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofMillis(800);
 
-    /** Timeout for targets that do not answer. */
-    static final Duration BRIEF = Duration.ofMillis(800);
+    private final AtomicLong nanos = new AtomicLong();
+    /** The timeouts, and when they are due. */
+    private final Map<Runnable, Long> timers = new ConcurrentHashMap<>();
 
-    private final ThreadLoop loop = new ThreadLoop("dialer");
+    final ExecutorService threads = Executors.newCachedThreadPool();
     final NetworkDialer dialer;
 
     /** Number of reported results. */
     final AtomicInteger results = new AtomicInteger();
 
     DialerRig(SSLContext tls) {
-        dialer = new NetworkDialer(
-                loop,
-                Executors.newCachedThreadPool(task -> {
-                    Thread thread = new Thread(task, "dialer-io");
-                    thread.setDaemon(true);
-                    return thread;
-                }),
-                tls::getSocketFactory);
+        dialer = new NetworkDialer(this, threads, tls::getSocketFactory);
+    }
+
+    @Override
+    public long nanos() {
+        return nanos.get();
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        task.run();
+    }
+
+    @Override
+    public Timer after(Duration delay, Runnable task) {
+        timers.put(task, nanos() + delay.toNanos());
+        return () -> timers.remove(task);
+    }
+
+    /** Moves the clock in one step, and then runs the timeouts that are due. */
+    void pass(Duration time) {
+        long now = nanos.addAndGet(time.toNanos());
+        timers.forEach((task, due) -> {
+            if (due <= now) {
+                task.run();
+            }
+        });
+    }
+
+    /** Dials a server, and lets the timeout pass once the request has arrived there. */
+    CheckResult timeOut(CheckSpec.Kind kind, OddServer server) {
+        CompletableFuture<CheckResult> result = begin(target(kind, server.port(), HttpCheckRequest.DEFAULT));
+        server.awaitRequests(1);
+        pass(TIMEOUT.minusMillis(1));
+        assertThat(result).as("before the timeout").isNotDone();
+        pass(Duration.ofMillis(1));
+        return await(result);
     }
 
     /** A dialer with the default trust store of the JVM. */
@@ -67,12 +101,7 @@ final class DialerRig implements AutoCloseable {
 
     static CheckTarget target(
             CheckSpec.Kind kind, InetAddress address, int port, String host, HttpCheckRequest request) {
-        return new CheckTarget(kind, address, port, host, request, PATIENT);
-    }
-
-    /** The same target with the timeout {@link #BRIEF}. */
-    static CheckTarget brief(CheckTarget target) {
-        return new CheckTarget(target.kind(), target.address(), target.port(), target.host(), target.request(), BRIEF);
+        return new CheckTarget(kind, address, port, host, request, TIMEOUT);
     }
 
     static InetAddress loopback() {
@@ -89,11 +118,7 @@ final class DialerRig implements AutoCloseable {
     }
 
     static CheckResult await(CompletableFuture<CheckResult> result) {
-        try {
-            return result.get(1, TimeUnit.MINUTES);
-        } catch (InterruptedException | ExecutionException | TimeoutException never) {
-            throw new AssertionError("no result was reported", never);
-        }
+        return result.orTimeout(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     CheckResult dial(CheckTarget target) {
@@ -108,6 +133,5 @@ final class DialerRig implements AutoCloseable {
     @Override
     public void close() {
         dialer.close();
-        loop.close();
     }
 }

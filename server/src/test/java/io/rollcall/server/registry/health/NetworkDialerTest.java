@@ -1,5 +1,7 @@
 package io.rollcall.server.registry.health;
 
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -8,7 +10,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static io.rollcall.server.registry.health.DialerRig.assertBad;
-import static io.rollcall.server.registry.health.DialerRig.brief;
 import static io.rollcall.server.registry.health.DialerRig.http;
 import static io.rollcall.server.registry.health.DialerRig.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,22 +52,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Dials to real servers on loopback, some of which misbehave. */
 class NetworkDialerTest {
-    private final WireMockServer server =
+    @AutoClose("stop")
+    private static final WireMockServer server =
             new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
+
+    @AutoClose
     private final DialerRig rig = DialerRig.withDefaultTrust();
 
-    @BeforeEach
-    void start() {
+    @BeforeAll
+    static void start() {
         server.start();
     }
 
-    @AfterEach
-    void stop() {
-        rig.close();
-        server.stop();
-    }
-
     private void answers(ResponseDefinitionBuilder answer) {
+        server.resetAll();
         server.stubFor(get(urlEqualTo("/health")).willReturn(answer));
     }
 
@@ -74,10 +73,9 @@ class NetworkDialerTest {
         return rig.dial(http(server.port(), "/health"));
     }
 
-    private static Duration timed(Runnable task) {
-        long before = System.nanoTime();
-        task.run();
-        return Duration.ofNanos(System.nanoTime() - before);
+    private CheckResult dial(Map<String, String> headers, String expectedCodes) {
+        HttpCheckRequest request = new HttpCheckRequest("/health", headers, ExpectedCodes.parse(expectedCodes));
+        return rig.dial(DialerRig.target(CheckSpec.Kind.HTTP, server.port(), request));
     }
 
     @Test
@@ -89,8 +87,7 @@ class NetworkDialerTest {
     void a_closed_port_is_reported_at_once() {
         int port = Ports.free();
 
-        assertThat(timed(() -> assertBad(rig.dial(tcp(port)), "it refuses connections")))
-                .isLessThan(DialerRig.PATIENT);
+        assertBad(rig.dial(tcp(port)), "it refuses connections");
         assertBad(rig.dial(http(port, "/health")), "it refuses connections");
     }
 
@@ -110,7 +107,9 @@ class NetworkDialerTest {
                 }
             }
 
-            assertBad(rig.dial(brief(tcp(full.getLocalPort()))), "it did not accept a connection within 800 ms");
+            CompletableFuture<CheckResult> result = rig.begin(tcp(full.getLocalPort()));
+            rig.pass(DialerRig.TIMEOUT);
+            assertBad(DialerRig.await(result), "it did not accept a connection within 800 ms");
             for (Socket socket : filling) {
                 socket.close();
             }
@@ -126,11 +125,8 @@ class NetworkDialerTest {
     @Test
     void the_request_has_the_configured_path_and_headers() {
         answers(aResponse());
-        HttpCheckRequest request = new HttpCheckRequest(
-                "/health", Map.of("X-Probe", "rollcall", "Accept", "text/plain"), ExpectedCodes.DEFAULT);
 
-        assertThat(rig.dial(DialerRig.target(CheckSpec.Kind.HTTP, server.port(), request))
-                        .kind())
+        assertThat(dial(Map.of("X-Probe", "rollcall", "Accept", "text/plain"), "200-299").kind())
                 .isEqualTo(CheckResult.Kind.GOOD);
         server.verify(getRequestedFor(urlEqualTo("/health"))
                 .withHeader("Host", equalTo("127.0.0.1:" + server.port()))
@@ -150,10 +146,8 @@ class NetworkDialerTest {
     @Test
     void an_error_status_is_healthy_if_it_is_expected() {
         answers(aResponse().withStatus(503));
-        HttpCheckRequest request = new HttpCheckRequest("/health", Map.of(), ExpectedCodes.parse("200,503"));
 
-        assertThat(rig.dial(DialerRig.target(CheckSpec.Kind.HTTP, server.port(), request)))
-                .isEqualTo(CheckResult.good("answers 503"));
+        assertThat(dial(Map.of(), "200,503")).isEqualTo(CheckResult.good("answers 503"));
     }
 
     @ParameterizedTest
@@ -163,30 +157,24 @@ class NetworkDialerTest {
             answers(aResponse()
                     .withStatus(status)
                     .withHeader("Location", "http://127.0.0.1:" + elsewhere.port() + "/"));
-            HttpCheckRequest request = new HttpCheckRequest("/health", Map.of(), ExpectedCodes.parse("200-399"));
 
-            assertThat(rig.dial(DialerRig.target(CheckSpec.Kind.HTTP, server.port(), request)))
-                    .isEqualTo(CheckResult.good("answers " + status));
+            assertThat(dial(Map.of(), "200-399")).isEqualTo(CheckResult.good("answers " + status));
             assertThat(elsewhere.ended).isEmpty();
             assertThat(server.getAllServeEvents()).hasSize(1);
         }
     }
 
     @Test
-    @Tag("system")
-    void a_server_that_does_not_answer_times_out() {
-        answers(aResponse().withFixedDelay(20_000));
-
-        assertThat(timed(() -> assertBad(
-                        rig.dial(brief(http(server.port(), "/health"))), "it sent no complete answer within 800 ms")))
-                .isBetween(DialerRig.BRIEF.minusMillis(50), DialerRig.PATIENT);
+    void a_server_that_does_not_answer_times_out() throws IOException {
+        try (OddServer silent = OddServer.sending("")) {
+            assertBad(rig.timeOut(CheckSpec.Kind.HTTP, silent), "it sent no complete answer within 800 ms");
+        }
     }
 
     @Test
-    @Tag("system")
     void a_head_that_arrives_too_slowly_times_out() throws IOException {
-        try (OddServer dripping = OddServer.repeating("HTTP/1.1 200 OK\r\n", "X: y\r\n", 20)) {
-            assertBad(rig.dial(brief(http(dripping.port(), "/"))), "it sent no complete answer within 800 ms");
+        try (OddServer dripping = OddServer.repeating("HTTP/1.1 200 OK\r\nX: ", "y", 20)) {
+            assertBad(rig.timeOut(CheckSpec.Kind.HTTP, dripping), "it sent no complete answer within 800 ms");
         }
     }
 
@@ -242,7 +230,6 @@ class NetworkDialerTest {
     @Test
     void a_connection_that_closes_within_the_head_is_unhealthy() throws IOException {
         try (OddServer brief = new OddServer((in, out, closing) -> {
-            in.read();
             out.write("HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII));
             throw new IOException("enough");
         })) {
@@ -261,24 +248,24 @@ class NetworkDialerTest {
     }
 
     @Test
-    @Tag("system")
     void a_hanging_server_does_not_delay_other_dials() throws IOException {
         answers(aResponse());
         try (OddServer hanging = OddServer.sending("")) {
             List<CompletableFuture<CheckResult>> stuck = new ArrayList<>();
             for (int i = 0; i < 64; i++) {
-                stuck.add(rig.begin(brief(http(hanging.port(), "/"))));
+                stuck.add(rig.begin(http(hanging.port(), "/")));
             }
             for (int i = 0; i < 20; i++) {
                 assertThat(dial().kind()).isEqualTo(CheckResult.Kind.GOOD);
             }
+            hanging.awaitRequests(64);
+            rig.pass(DialerRig.TIMEOUT);
             stuck.forEach(result -> assertBad(DialerRig.await(result), "no complete answer"));
             hanging.awaitEnded(64);
         }
-        Awaitility.await()
-                .during(Duration.ofMillis(300))
-                .atMost(Eventually.PATIENCE)
-                .until(() -> rig.results.get() == 84);
+        rig.close();
+        Eventually.until(rig.threads::isTerminated);
+        assertThat(rig.results).as("one result for each dial").hasValue(84);
     }
 
     @Test
@@ -307,36 +294,13 @@ class NetworkDialerTest {
 
     @Test
     void a_timeout_that_fires_too_late_means_that_this_node_was_paused() throws Exception {
-        ManualLoop steps = new ManualLoop();
-        AtomicLong paused = new AtomicLong();
-        Loop loop = new Loop() {
-            @Override
-            public long nanos() {
-                return steps.nanos() + paused.get();
-            }
-
-            @Override
-            public void execute(Runnable task) {
-                steps.execute(task);
-            }
-
-            @Override
-            public Timer after(Duration delay, Runnable task) {
-                return steps.after(delay, task);
-            }
-        };
-        try (OddServer silent = OddServer.sending("");
-                NetworkDialer dialer = new NetworkDialer(
-                        loop, Executors.newCachedThreadPool(), SSLContext.getDefault()::getSocketFactory)) {
-            CompletableFuture<CheckResult> waking = new CompletableFuture<>();
-            dialer.dial(http(silent.port(), "/"), waking::complete);
-            paused.set(Duration.ofMinutes(1).toNanos());
-            steps.advance(DialerRig.PATIENT);
+        try (OddServer silent = OddServer.sending("")) {
+            CompletableFuture<CheckResult> waking = rig.begin(http(silent.port(), "/"));
+            rig.pass(Duration.ofMinutes(1));
             assertThat(DialerRig.await(waking)).isEqualTo(CheckResult.untried("this node was paused during the check"));
 
-            CompletableFuture<CheckResult> awake = new CompletableFuture<>();
-            dialer.dial(http(silent.port(), "/"), awake::complete);
-            steps.advance(DialerRig.PATIENT);
+            CompletableFuture<CheckResult> awake = rig.begin(http(silent.port(), "/"));
+            rig.pass(DialerRig.TIMEOUT);
             assertThat(DialerRig.await(awake).kind()).isEqualTo(CheckResult.Kind.BAD);
         }
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.health;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,17 +16,16 @@ import java.util.concurrent.TimeUnit;
 
 /** A server on loopback with scripted behaviour that records how each connection ended. */
 public final class OddServer implements AutoCloseable {
-    private static final int READ_TIMEOUT_MILLIS = 10_000;
-
     private final ServerSocket listener;
     private final Behaviour behaviour;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final List<Socket> open = new CopyOnWriteArrayList<>();
+    private final AtomicInteger requests = new AtomicInteger();
 
     /** The bytes received on each closed connection, in order. */
     final List<String> ended = new CopyOnWriteArrayList<>();
 
-    /** The behaviour for one connection. */
+    /** The behaviour for one connection, after the first byte of its request. */
     @FunctionalInterface
     public interface Behaviour {
         void serve(InputStream in, OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
@@ -49,7 +49,7 @@ public final class OddServer implements AutoCloseable {
         }
     }
 
-    /** Sends {@code words} at once, then waits until the client closes. */
+    /** Sends {@code words}, then waits until the client closes. */
     static OddServer sending(String words) {
         return new OddServer((in, out, closing) -> out.write(words.getBytes(StandardCharsets.US_ASCII)));
     }
@@ -59,23 +59,27 @@ public final class OddServer implements AutoCloseable {
         String head =
                 "HTTP/1.1 200 OK\r\n" + headers + "Connection: close\r\nContent-Length: " + body.length + "\r\n\r\n";
         return new OddServer((in, out, closing) -> {
-            in.read();
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             out.write(body);
         });
     }
 
-    /** Sends {@code first}, then repeats {@code words} with a pause until the client closes. */
     static OddServer repeating(String first, String words, int pauseMillis) {
-        return new OddServer((in, out, closing) -> {
-            out.write(first.getBytes(StandardCharsets.US_ASCII));
-            byte[] again = words.getBytes(StandardCharsets.US_ASCII);
-            boolean ends = false;
-            while (!ends) {
-                out.write(again);
-                ends = closing.await(pauseMillis, TimeUnit.MILLISECONDS);
-            }
-        });
+        return new OddServer(repeats(first, words, pauseMillis));
+    }
+
+    /** Sends {@code first}, then repeats {@code words} with a pause until the client closes. */
+    static Behaviour repeats(String first, String words, int pauseMillis) {
+        return (in, out, closing) -> {
+            out.write(first.getBytes(StandardCharsets.ISO_8859_1));
+            do {
+                out.write(words.getBytes(StandardCharsets.ISO_8859_1));
+            } while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS));
+        };
+    }
+
+    void awaitRequests(int count) {
+        Eventually.until(count + " requests have begun", () -> requests.get() == count);
     }
 
     /** Waits until this many connections have ended. */
@@ -97,7 +101,6 @@ public final class OddServer implements AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 Socket socket = listener.accept();
-                socket.setSoTimeout(READ_TIMEOUT_MILLIS);
                 open.add(socket);
                 run(() -> serve(socket));
             } catch (IOException closed) {
@@ -109,6 +112,8 @@ public final class OddServer implements AutoCloseable {
     private void serve(Socket socket) {
         StringBuilder arrived = new StringBuilder();
         try (socket) {
+            socket.getInputStream().read();
+            requests.incrementAndGet();
             behaviour.serve(socket.getInputStream(), socket.getOutputStream(), closing);
             int b = socket.getInputStream().read();
             while (b >= 0) {

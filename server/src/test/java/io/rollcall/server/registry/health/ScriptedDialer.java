@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A dialer with scripted targets: healthy, unhealthy, or silent until the test completes the dial. */
-final class ScriptedDialer implements Dialer {
+final class ScriptedDialer {
     private final Loop loop;
     private final Map<String, CheckResult> answers = new HashMap<>();
     private final Set<String> silent = new HashSet<>();
@@ -21,7 +21,7 @@ final class ScriptedDialer implements Dialer {
 
     final List<Call> calls = new ArrayList<>();
 
-    int running;
+    private int running;
     int maxRunning;
 
     record Call(String node, CheckTarget target, long at, Consumer<CheckResult> whenDone) {}
@@ -30,12 +30,7 @@ final class ScriptedDialer implements Dialer {
         this.loop = loop;
     }
 
-    @Override
-    public void dial(CheckTarget target, Consumer<CheckResult> whenDone) {
-        dial("a", target, whenDone);
-    }
-
-    /** The dialer of one of several nodes. */
+    /** The dialer of one node. */
     Dialer of(String node) {
         return (target, whenDone) -> dial(node, target, whenDone);
     }

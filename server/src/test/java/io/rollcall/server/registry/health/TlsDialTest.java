@@ -66,12 +66,8 @@ class TlsDialTest {
     }
 
     private CheckResult dial(int port, String host) {
-        return rig.dial(DialerRig.target(
-                CheckSpec.Kind.HTTPS,
-                DialerRig.loopback(),
-                port,
-                host,
-                new HttpCheckRequest("/health", Map.of(), ExpectedCodes.DEFAULT)));
+        HttpCheckRequest request = new HttpCheckRequest("/health", Map.of(), ExpectedCodes.DEFAULT);
+        return rig.dial(DialerRig.target(CheckSpec.Kind.HTTPS, DialerRig.loopback(), port, host, request));
     }
 
     @ParameterizedTest
@@ -133,7 +129,7 @@ class TlsDialTest {
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
 
         rig.close();
-        rig = new DialerRig(SSLContext.getDefault());
+        rig = DialerRig.withDefaultTrust();
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
         assertThat(server.getAllServeEvents()).isEmpty();
     }
@@ -165,12 +161,8 @@ class TlsDialTest {
     @Test
     void an_endless_head_is_rejected() throws Exception {
         trust("TLS", named);
-        try (OddServer endless = new OddServer(listening(), (in, out, closing) -> {
-            out.write("HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII));
-            while (closing.getCount() > 0) {
-                out.write("X: yyyyyyyyyyyyyyyyyyyyyyy\r\n".getBytes(StandardCharsets.US_ASCII));
-            }
-        })) {
+        try (OddServer endless = new OddServer(
+                listening(), OddServer.repeats("HTTP/1.1 200 OK\r\n", "X: yyyyyyyyyyyyyyyyyyyyyyy\r\n", 0))) {
             assertBad(dial(endless.port(), "db.example"), "its head has more than 16384 bytes");
             endless.awaitEnded(1);
         }
@@ -191,12 +183,10 @@ class TlsDialTest {
     }
 
     @Test
-    @Tag("system")
     void a_stalled_handshake_times_out() throws Exception {
         trust("TLS", named);
         try (OddServer silent = OddServer.sending("")) {
-            CheckTarget target = DialerRig.target(CheckSpec.Kind.HTTPS, silent.port(), HttpCheckRequest.DEFAULT);
-            assertBad(rig.dial(DialerRig.brief(target)), "it sent no complete answer within 800 ms");
+            assertBad(rig.timeOut(CheckSpec.Kind.HTTPS, silent), "it sent no complete answer within 800 ms");
             silent.awaitEnded(1);
         }
     }
@@ -205,17 +195,9 @@ class TlsDialTest {
     void an_endless_handshake_is_rejected() throws Exception {
         trust("TLS", named);
         // Handshake records that each start a message of 16 MB which never completes.
-        byte[] record = new byte[5 + 16_384];
-        System.arraycopy(new byte[] {22, 3, 3, 0x40, 0, 11, -1, -1, -1}, 0, record, 0, 9);
-        try (OddServer endless = new OddServer((in, out, closing) -> {
-            boolean ends = false;
-            while (!ends) {
-                out.write(record);
-                ends = closing.await(1, TimeUnit.MILLISECONDS);
-            }
-        })) {
-            CheckTarget target = DialerRig.target(CheckSpec.Kind.HTTPS, endless.port(), HttpCheckRequest.DEFAULT);
-            assertThat(rig.dial(target).kind()).isEqualTo(CheckResult.Kind.BAD);
+        String record = "\u0016\u0003\u0003\u0040\u0000\u000b\u00ff\u00ff\u00ff" + "\0".repeat(16_380);
+        try (OddServer endless = OddServer.repeating("", record, 1)) {
+            assertThat(dial(endless.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
             endless.awaitEnded(1);
         }
     }
@@ -228,11 +210,13 @@ class TlsDialTest {
                 "\u0016\u0003\u0003\u007f\u007f",
                 "\u0015\u0003\u0003\u0000\u0002\u0002("
             })
-    @Tag("system")
     void a_server_without_tls_is_unhealthy_for_https(String words) throws IOException {
-        try (OddServer odd = OddServer.sending(words)) {
-            CheckTarget target = DialerRig.target(CheckSpec.Kind.HTTPS, odd.port(), HttpCheckRequest.DEFAULT);
-            assertThat(rig.dial(target).kind()).isEqualTo(CheckResult.Kind.BAD);
+        try (OddServer odd = new OddServer((in, out, closing) -> {
+            in.skipNBytes(in.available());
+            out.write(words.getBytes(StandardCharsets.US_ASCII));
+            out.close();
+        })) {
+            assertThat(dial(odd.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
         }
     }
 
