@@ -14,7 +14,6 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.persistent.EntryHeap;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -135,12 +135,12 @@ public record ClusterReport(
         }
         List<Missing> missing = missing();
         if (missing.isEmpty()) {
-            // Not an error: the other nodes may not have started yet.
-            if (view.peers().stream().noneMatch(peer -> peer.link() == Link.UP)) {
-                return "The key peers leads to this node alone.";
-            }
             long others =
                     view.peers().stream().filter(peer -> peer.link() == Link.UP).count();
+            // Not an error: the other nodes may not have started yet.
+            if (others == 0) {
+                return "The key peers leads to this node alone.";
+            }
             return "This node and " + others + (others == 1 ? " other" : " others") + " reach each other.";
         }
         List<String> names = missing.stream().map(Missing::what).toList();

@@ -5,9 +5,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Creates responses in JSON, except those in Eureka's format. */
 public final class JsonResponse {
@@ -68,24 +65,5 @@ public final class JsonResponse {
             json.writeString(string);
         }
         json.writeEndArray();
-    }
-
-    /** Writes a field with a whole number or null. */
-    public static void writeNumber(JsonGenerator json, String name, @Nullable Number number) throws IOException {
-        if (number == null) {
-            json.writeNullField(name);
-        } else {
-            json.writeNumberField(name, number.longValue());
-        }
-    }
-
-    /** Writes a field with an object of numbers, sorted by their names. */
-    public static <K extends Comparable<K>> void writeCounts(
-            JsonGenerator json, String name, Map<K, ? extends Number> counts) throws IOException {
-        json.writeObjectFieldStart(name);
-        for (Map.Entry<K, ? extends Number> count : new TreeMap<K, Number>(counts).entrySet()) {
-            json.writeNumberField(count.getKey().toString(), count.getValue().longValue());
-        }
-        json.writeEndObject();
     }
 }

@@ -61,12 +61,8 @@ public final class Parameters {
     }
 
     public static InstanceStatus status(String parameter, @Nullable String name) {
-        if (name != null) {
-            var status = InstanceStatus.exact(name);
-            if (status.isPresent()) {
-                return status.get();
-            }
-        }
-        throw ProblemException.badRequest(parameter + " must be one of UP, DOWN, STARTING, OUT_OF_SERVICE, UNKNOWN");
+        return InstanceStatus.exact(String.valueOf(name))
+                .orElseThrow(() -> ProblemException.badRequest(
+                        parameter + " must be one of UP, DOWN, STARTING, OUT_OF_SERVICE, UNKNOWN"));
     }
 }

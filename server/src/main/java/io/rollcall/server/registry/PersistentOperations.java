@@ -78,7 +78,8 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
         if (entries.store() == null || entries.isPersistent(key) || replica.has(key)) {
             return decision.get();
         }
-        return new Outcome.Pending(entries.proposals().barrier()
+        return new Outcome.Pending(entries.proposals()
+                .barrier()
                 .thenApply(read -> read instanceof ProposeResult.Committed ? decision.get() : Outcome.of(read)));
     }
 

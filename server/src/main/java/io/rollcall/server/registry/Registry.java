@@ -142,7 +142,8 @@ public final class Registry {
         }
         // Only entries have versions, so such a request can concern an entry that this node has not received yet.
         boolean wantsEntry = change.precondition() instanceof Precondition.Entry;
-        if (asked == Mode.PERSISTENT || (asked == null && wantsEntry && (entries.isPersistent(key) || get(key) == null))) {
+        if (asked == Mode.PERSISTENT
+                || (asked == null && wantsEntry && (entries.isPersistent(key) || get(key) == null))) {
             return persistent.apply(change, caller);
         }
         return entries.isPersistent(key) && !wantsEntry

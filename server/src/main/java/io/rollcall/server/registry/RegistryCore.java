@@ -83,10 +83,11 @@ public record RegistryCore(
         RegistryReader reader =
                 new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
+        var max = new RegistryLimits.Configured(config);
         replica.limitBy(new RegistryLimits(
-                config, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
+                max, budget, replica, entries, reader, key -> history.refused(key, replica.author())));
         // The proposals record their own refusals, because they know the author.
-        entries.proposals().limitBy(new RegistryLimits(config, budget, replica, entries, reader, key -> {}));
+        entries.proposals().limitBy(new RegistryLimits(max, budget, replica, entries, reader, key -> {}));
         Registry registry = new Registry(
                 replica,
                 entries,

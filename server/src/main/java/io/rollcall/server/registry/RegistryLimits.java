@@ -1,7 +1,5 @@
 package io.rollcall.server.registry;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Namespace;
@@ -14,12 +12,13 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The limits of the registry, for ephemeral instances and persistent entries together: their number, also by namespace,
@@ -28,7 +27,7 @@ import java.util.function.Consumer;
  * @param refused receives the key of each refused instance
  */
 record RegistryLimits(
-        Config config,
+        Configured max,
         HeapBudget budget,
         Replica replica,
         PersistentEntries entries,
@@ -43,6 +42,16 @@ record RegistryLimits(
 
     /** Namespaces with instances, apart from {@code public}. */
     static final int MAX_NAMESPACES = 1_000;
+
+    /** The limits of the configuration, read once. */
+    record Configured(int instances, int perNamespace, int documentKib) {
+        Configured(Config config) {
+            this(
+                    config.get(Keys.LIMIT_INSTANCES),
+                    config.get(Keys.LIMIT_NAMESPACE_INSTANCES),
+                    config.get(Keys.LIMIT_DOCUMENT));
+        }
+    }
 
     @Override
     public void admit(InstanceKey key, long bytes, boolean isNew, RequestOrigin origin) {
@@ -59,18 +68,16 @@ record RegistryLimits(
 
     /** Names the limit on the number of instances or namespaces that a new instance would pass; null if none. */
     private @Nullable String tooMany(InstanceKey key) {
-        int max = config.get(Keys.LIMIT_INSTANCES);
-        if (replica.size() + entries.size() + entries.proposals().instances() >= max) {
-            return "the registry holds " + max + " instances, as many as limits.instances allows";
+        if (replica.size() + entries.size() + entries.proposals().instances() >= max.instances) {
+            return "the registry holds " + max.instances + " instances, as many as limits.instances allows";
         }
         return Namespace.PUBLIC.contains(key) ? null : tooMany(Namespace.of(key));
     }
 
     private @Nullable String tooMany(Namespace namespace) {
-        int max = config.get(Keys.LIMIT_NAMESPACE_INSTANCES);
         Map<Namespace, Integer> proposed = entries.proposals().byNamespace();
-        if (max > 0 && reader.size(namespace) + proposed.getOrDefault(namespace, 0) >= max) {
-            return "the namespace " + namespace + " holds " + max
+        if (max.perNamespace > 0 && reader.size(namespace) + proposed.getOrDefault(namespace, 0) >= max.perNamespace) {
+            return "the namespace " + namespace + " holds " + max.perNamespace
                     + " instances, as many as limits.instances-per-namespace allows";
         }
         if (reader.exists(namespace) || proposed.containsKey(namespace)) {
@@ -79,7 +86,8 @@ record RegistryLimits(
         Set<Namespace> all = new HashSet<>(reader.namespaces().keySet());
         all.addAll(proposed.keySet());
         return all.size() > MAX_NAMESPACES
-                ? "the registry has " + MAX_NAMESPACES + " namespaces, which is the limit; one ends with its last instance"
+                ? "the registry has " + MAX_NAMESPACES
+                        + " namespaces, which is the limit; one ends with its last instance"
                 : null;
     }
 
@@ -100,10 +108,9 @@ record RegistryLimits(
 
     @Override
     public void admitGrown(int statementBytes) {
-        int maxDocumentKib = config.get(Keys.LIMIT_DOCUMENT);
-        if (statementBytes > maxDocumentKib * 1_024) {
+        if (statementBytes > max.documentKib * 1_024) {
             throw new InvalidInstanceException("with this metadata the instance would have " + statementBytes
-                    + " bytes, more than the " + maxDocumentKib + " KiB that limits.document-kib allows");
+                    + " bytes, more than the " + max.documentKib + " KiB that limits.document-kib allows");
         }
     }
 }

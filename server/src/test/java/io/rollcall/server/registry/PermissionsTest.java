@@ -100,12 +100,11 @@ class PermissionsTest {
                     "PUT /eureka/apps/ORDERS/o-1")) {
                 String method = route.split(" ", -1)[0];
                 String path = route.split(" ", -1)[1];
-                assertThat(send(node, "team", method, "/ns/team-a" + path).isGood())
-                        .as(route)
-                        .isTrue();
-                assertThat(send(node, "ops", method, "/ns/team-a" + path).isGood())
-                        .as(route)
-                        .isTrue();
+                for (String name : List.of("team", "ops")) {
+                    assertThat(send(node, name, method, "/ns/team-a" + path).isGood())
+                            .as(route)
+                            .isTrue();
+                }
                 send(node, "team", method, path).expectProblem(403, "no rights in the namespace public", "dev,team-*");
                 send(node, "old", method, "/ns/team-a" + path).expectProblem(403, "only in public");
             }

@@ -71,13 +71,9 @@ public record Deflated(byte[] bytes, int plainLength, int crc, int crcShift) {
         private int plainLength;
         private int crc;
 
-        private GzipMember(Pieces.Sink out) {
+        public GzipMember(Pieces.Sink out) throws IOException {
             this.out = out;
-        }
-
-        public static GzipMember start(Pieces.Sink out) throws IOException {
             out.add(GZIP_HEADER);
-            return new GzipMember(out);
         }
 
         public void add(Deflated part) throws IOException {

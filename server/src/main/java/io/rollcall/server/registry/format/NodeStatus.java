@@ -11,14 +11,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javax.xml.stream.XMLStreamException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The status page of a node, with the names and formats of Eureka's page.
  *
- * @param self the node's own instance, or null if it does not register itself
+ * @param self the node as an instance
  */
-public record NodeStatus(Machine machine, Peers peers, @Nullable RegisteredInstance self) {
+public record NodeStatus(Machine machine, Peers peers, RegisteredInstance self) {
     /** The JVM has allocated {@code memoryBytes}, of which {@code usedBytes} are in use. */
     public record Machine(int cpus, long memoryBytes, long usedBytes, Duration uptime) {}
 
@@ -31,9 +30,7 @@ public record NodeStatus(Machine machine, Peers peers, @Nullable RegisteredInsta
             xml.start("com.netflix.eureka.util.StatusInfo");
             writeStats(xml, "generalStats", generalStats());
             writeStats(xml, "applicationStats", applicationStats());
-            if (self != null) {
-                XmlInstanceWriter.full(xml, "instanceInfo", self);
-            }
+            XmlInstanceWriter.full(xml, "instanceInfo", self);
             xml.end();
         });
     }
@@ -43,10 +40,8 @@ public record NodeStatus(Machine machine, Peers peers, @Nullable RegisteredInsta
             json.writeStartObject();
             writeStats(json, "generalStats", generalStats());
             writeStats(json, "applicationStats", applicationStats());
-            if (self != null) {
-                json.writeFieldName("instanceInfo");
-                EurekaJson.writeInstance(json, self);
-            }
+            json.writeFieldName("instanceInfo");
+            EurekaJson.writeInstance(json, self);
             json.writeEndObject();
         });
     }

@@ -7,7 +7,6 @@ import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.NodeId;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records the committed changes of persistent entries. Thread-safe. */
@@ -45,7 +44,10 @@ public record EntryHistory(InstanceHistory history) {
      * @param before the entry before the proposal. A proposal that changes nothing does not raise its version
      */
     public CompletableFuture<ProposeResult> attributed(
-            InstanceKey key, @Nullable PersistentEntry before, String author, CompletableFuture<ProposeResult> proposal) {
+            InstanceKey key,
+            @Nullable PersistentEntry before,
+            String author,
+            CompletableFuture<ProposeResult> proposal) {
         long version = before == null ? 0 : before.version();
         return proposal.thenApply(answer -> {
             if (answer instanceof ProposeResult.Committed committed && committed.version() > version) {

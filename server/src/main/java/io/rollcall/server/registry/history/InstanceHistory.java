@@ -5,6 +5,7 @@ import io.rollcall.replication.record.Dot;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -57,7 +58,6 @@ public final class InstanceHistory {
     /** The instances with the newest events, oldest first. */
     private final Set<InstanceKey> latest = new LinkedHashSet<>();
 
-    private int size;
     private final AtomicLong bytes = new AtomicLong();
 
     /** Groups of instances, of which the first is forgotten first. */
@@ -104,13 +104,7 @@ public final class InstanceHistory {
     /** Returns the events of an instance. A node that does not remember it has none. */
     public synchronized List<InstanceEvent> of(InstanceKey key) {
         forgetOld();
-        for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
-            List<InstanceEvent> events = shelf.get(key);
-            if (events != null) {
-                return events;
-            }
-        }
-        return List.of();
+        return shelfWith(key).getOrDefault(key, List.of());
     }
 
     /** An event, and the instance that it concerns. */
@@ -158,16 +152,12 @@ public final class InstanceHistory {
         return gone;
     }
 
-    synchronized int size() {
-        return size;
-    }
-
     /** The estimated heap of all events. Takes no lock. */
     public long bytes() {
         return bytes.get();
     }
 
-    /** Adds events to the totals, or subtracts them if {@code sign} is -1. */
+    /** Adds events to the total, or subtracts them if {@code sign} is -1. */
     private void count(InstanceKey key, List<InstanceEvent> events, int sign) {
         long sum = 0;
         for (InstanceEvent event : events) {
@@ -177,7 +167,6 @@ public final class InstanceHistory {
                     + event.by().length();
             sum += BYTES_PER_EVENT + (long) Character.BYTES * Math.max(0, characters - USUAL_CHARACTERS);
         }
-        size += sign * events.size();
         bytes.addAndGet(sign * sum);
     }
 
@@ -196,7 +185,8 @@ public final class InstanceHistory {
     }
 
     synchronized void add(InstanceKey key, InstanceEvent event) {
-        List<InstanceEvent> before = take(key);
+        List<InstanceEvent> before = Objects.requireNonNullElse(shelfWith(key).remove(key), List.of());
+        count(key, before, -1);
         List<InstanceEvent> now = before.isEmpty() ? List.of(event) : with(before, event);
         count(key, now, 1);
         shelf(Shelf.of(now)).put(key, now);
@@ -213,16 +203,12 @@ public final class InstanceHistory {
 
     /** Adds who caused the event of a write, which only the node knows that received the request. */
     synchronized void attribute(InstanceKey key, Dot write, String author) {
-        for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
-            List<InstanceEvent> events = shelf.get(key);
-            if (events != null) {
-                List<InstanceEvent> now = attributed(events, write, author);
-                shelf.put(key, now);
-                count(key, events, -1);
-                count(key, now, 1);
-                return;
-            }
-        }
+        shelfWith(key).computeIfPresent(key, (unused, before) -> {
+            List<InstanceEvent> now = attributed(before, write, author);
+            count(key, before, -1);
+            count(key, now, 1);
+            return now;
+        });
     }
 
     /** Searches from the end, because the event is nearly always the newest. */
@@ -237,15 +223,14 @@ public final class InstanceHistory {
         return events;
     }
 
-    private List<InstanceEvent> take(InstanceKey key) {
+    /** The shelf that has an instance, or any shelf if none has it. */
+    private Map<InstanceKey, List<InstanceEvent>> shelfWith(InstanceKey key) {
         for (Map<InstanceKey, List<InstanceEvent>> shelf : shelves.values()) {
-            List<InstanceEvent> events = shelf.remove(key);
-            if (events != null) {
-                count(key, events, -1);
-                return events;
+            if (shelf.containsKey(key)) {
+                return shelf;
             }
         }
-        return List.of();
+        return shelf(Shelf.REGISTERED);
     }
 
     private static List<InstanceEvent> with(List<InstanceEvent> before, InstanceEvent event) {
@@ -289,16 +274,10 @@ public final class InstanceHistory {
     }
 
     private void forgetGone(Shelf shelf, long before) {
-        List<InstanceEvent> oldest = oldest(shelf);
-        while (oldest != null && last(oldest).atMillis() < before) {
+        Collection<List<InstanceEvent>> oldestFirst = shelf(shelf).values();
+        while (!oldestFirst.isEmpty() && last(oldestFirst.iterator().next()).atMillis() < before) {
             forgetOldest(shelf);
-            oldest = oldest(shelf);
         }
-    }
-
-    private @Nullable List<InstanceEvent> oldest(Shelf shelf) {
-        var instances = shelf(shelf).values().iterator();
-        return instances.hasNext() ? instances.next() : null;
     }
 
     private void forgetOldest(Shelf shelf) {

@@ -96,7 +96,10 @@ public final class EntryProposals {
 
     /** Starts a proposal if the registry has room for {@code added} bytes, and for one more instance if it is new. */
     private CompletableFuture<ProposeResult> ifAdmitted(
-            InstanceKey key, long added, boolean isNew, Function<PersistentStore, CompletableFuture<ProposeResult>> proposal) {
+            InstanceKey key,
+            long added,
+            boolean isNew,
+            Function<PersistentStore, CompletableFuture<ProposeResult>> proposal) {
         PersistentStore store = entries.store();
         if (store == null) {
             return refused();

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.persistent;
 
-import java.util.HashMap;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
@@ -18,6 +17,7 @@ import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -122,7 +122,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
 
     /** The number of entries by the status that clients see. Reads each entry. */
     public StatusCounts statuses() {
-        return StatusCounts.of(entries.values().stream().map(shown -> shown.instance().status()));
+        return StatusCounts.of(
+                entries.values().stream().map(shown -> shown.instance().status()));
     }
 
     /** The number of the last log change that the view shows. */
@@ -217,7 +218,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         if (gone != null) {
             bytes.addAndGet(-EntryFootprint.of(gone.entry()));
             LiveInstance ephemeral = parts.replica.get(key);
-            view.show(ephemeral == null ? gone.instance().deleted(gone.instance().lastUpdatedMillis()) : ephemeral);
+            view.show(
+                    ephemeral == null ? gone.instance().deleted(gone.instance().lastUpdatedMillis()) : ephemeral);
             parts.checks.entryGone(key);
             loop.execute(() -> {
                 if (!isPersistent(key)) {

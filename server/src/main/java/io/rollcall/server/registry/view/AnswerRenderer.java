@@ -27,7 +27,7 @@ final class AnswerRenderer {
     private static final int MOST_KEPT_PLAIN = 1_000;
 
     private final InstanceJson instances;
-    private final BlockCache compressed;
+    private final BlockCache compressed = new BlockCache();
     private final FullJson fullJson;
 
     private final Cache<Block, byte[]> xml = perBlock();
@@ -40,12 +40,10 @@ final class AnswerRenderer {
     /** @param isWorthKeeping false if the answer is better streamed than rendered into memory */
     record Plan(Content content, boolean isWorthKeeping) {}
 
-    /** @param capacity see {@link #trim} */
-    AnswerRenderer(InstanceJson instances, long capacity) {
+    /** Caches nothing before the first {@link #trim}. */
+    AnswerRenderer(InstanceJson instances) {
         this.instances = instances;
-        this.compressed = new BlockCache(capacity / 2);
         this.fullJson = new FullJson(instances, compressed);
-        trim(List::of, capacity);
     }
 
     private static Cache<Block, byte[]> perBlock() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,14 +82,9 @@ final class ApplicationIndex {
                 (name, before) -> before == null ? null : before.without(Objects.requireNonNull(ids.get(name))));
     }
 
-    @FunctionalInterface
-    private interface Change {
-        @Nullable
-        ApplicationView apply(String name, @Nullable ApplicationView before);
-    }
-
     @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
-    private ApplicationIndex replaced(Set<String> names, Change change) {
+    private ApplicationIndex replaced(
+            Set<String> names, BiFunction<String, @Nullable ApplicationView, @Nullable ApplicationView> change) {
         ApplicationView[][] next = rows.clone();
         StatusCounts nextCounts = counts;
         int nextSize = size;

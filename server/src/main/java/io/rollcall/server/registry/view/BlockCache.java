@@ -24,10 +24,6 @@ final class BlockCache {
     private volatile long maxBytes;
     private int trims;
 
-    BlockCache(long maxBytes) {
-        this.maxBytes = maxBytes;
-    }
-
     /** Whether a block may keep a new form. */
     boolean admit(long formBytes) {
         if (bytes.get() >= maxBytes) {

@@ -16,13 +16,13 @@ import java.util.Set;
  * Changes of different instances, by application and sorted by id. One batch replaces each block once, however many of
  * its instances changed.
  */
-record ChangeBatch(Map<String, List<LiveInstance>> shown, Map<String, List<LiveInstance>> gone) {
+record ChangeBatch(Map<String, List<LiveInstance>> shown, Map<String, List<LiveInstance>> gone, int size) {
     private static final Comparator<LiveInstance> BY_ID =
             Comparator.comparing(instance -> instance.key().id());
 
     /** @param changes at most one for each key */
     static ChangeBatch of(Collection<LiveInstance> changes) {
-        ChangeBatch batch = new ChangeBatch(new HashMap<>(), new HashMap<>());
+        ChangeBatch batch = new ChangeBatch(new HashMap<>(), new HashMap<>(), changes.size());
         for (LiveInstance changed : changes) {
             (changed.action() == ActionType.DELETED ? batch.gone : batch.shown)
                     .computeIfAbsent(changed.key().app(), unseen -> new ArrayList<>())
@@ -31,14 +31,6 @@ record ChangeBatch(Map<String, List<LiveInstance>> shown, Map<String, List<LiveI
         batch.shown.values().forEach(instances -> instances.sort(BY_ID));
         batch.gone.values().forEach(instances -> instances.sort(BY_ID));
         return batch;
-    }
-
-    int size() {
-        return size(shown) + size(gone);
-    }
-
-    private static int size(Map<String, List<LiveInstance>> changes) {
-        return changes.values().stream().mapToInt(List::size).sum();
     }
 
     /** Returns the ids of those instances whose application is in {@code index}. */

@@ -15,21 +15,12 @@ public final class ChangeFeed {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
 
-    private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
+    private final List<Consumer<InstanceKey>> subscribers = new CopyOnWriteArrayList<>();
 
     /** One subscriber. A call that has begun may still arrive after {@link #close}. */
-    public final class Subscription implements AutoCloseable {
-
-        private final Consumer<InstanceKey> subscriber;
-
-        private Subscription(Consumer<InstanceKey> subscriber) {
-            this.subscriber = subscriber;
-        }
-
+    public interface Subscription extends AutoCloseable {
         @Override
-        public void close() {
-            subscriptions.remove(this);
-        }
+        void close();
     }
 
     /**
@@ -38,15 +29,14 @@ public final class ChangeFeed {
      * thread: it must not block, read or write.
      */
     public Subscription subscribe(Consumer<InstanceKey> subscriber) {
-        Subscription subscription = new Subscription(subscriber);
-        subscriptions.add(subscription);
-        return subscription;
+        subscribers.add(subscriber);
+        return () -> subscribers.remove(subscriber);
     }
 
     void publish(InstanceKey key) {
-        for (Subscription subscription : subscriptions) {
+        for (Consumer<InstanceKey> subscriber : subscribers) {
             try {
-                subscription.subscriber.accept(key);
+                subscriber.accept(key);
             } catch (RuntimeException failure) {
                 LOG.error("A subscriber failed on the change of {}; the other subscribers still get it", key, failure);
             }

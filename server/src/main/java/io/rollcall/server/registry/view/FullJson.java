@@ -33,7 +33,7 @@ record FullJson(InstanceJson instances, BlockCache kept) {
 
     private void compress(Pieces.Sink out, byte[] head, Collection<List<Block>> applications, byte[] tail)
             throws IOException {
-        Deflated.GzipMember gzip = Deflated.GzipMember.start(out);
+        Deflated.GzipMember gzip = new Deflated.GzipMember(out);
         gzip.add(Deflated.stored(head));
         @Nullable Block before = null;
         for (List<Block> blocks : applications) {

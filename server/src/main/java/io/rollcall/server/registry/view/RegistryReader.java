@@ -72,7 +72,7 @@ public final class RegistryReader {
         this.instances = new InstanceJson(renewedAtMillis);
         this.budget = publisher.budget();
         this.cacheBytes = cacheBytes;
-        this.renderer = new AnswerRenderer(instances, budget.capacity(Share.CACHED_ANSWERS));
+        this.renderer = new AnswerRenderer(instances);
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
         }

@@ -1,11 +1,11 @@
 package io.rollcall.server.registry.view;
 
-import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.DataCenterCorrection;

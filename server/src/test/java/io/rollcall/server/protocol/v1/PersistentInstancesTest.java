@@ -197,8 +197,11 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         register(db(), "");
         node.replica.onClientChange(words::add);
 
-        var committed = node.entries.proposals().propose(
-                Command.register(db().withMetadata(Map.of("rollcall.ephemeral", "false")), Expected.ANYTHING), "");
+        var committed = node.entries
+                .proposals()
+                .propose(
+                        Command.register(db().withMetadata(Map.of("rollcall.ephemeral", "false")), Expected.ANYTHING),
+                        "");
 
         assertThat(committed).isCompleted();
         assertThat(isPersistent("DB", "db-1")).isTrue();

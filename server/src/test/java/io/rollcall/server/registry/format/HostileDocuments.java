@@ -89,10 +89,10 @@ final class HostileDocuments {
         put(all, "encoding not known", "<?xml version='1.0' encoding='x-none'?>" + around(""), "x-none");
         put(all, "encoding that is no name", "<?xml version='1.0' encoding='!'?>" + around(""), "encoding");
         put(all, "encoding not read", "<?xml version='1.0' encoding='windows-1252'?>" + around(""), "windows-1252");
-        put(all, "UTF-16", encoded("\uFEFF" + around(""), StandardCharsets.UTF_16LE), "UTF-16");
-        put(all, "UTF-16 without a mark", encoded(around(""), StandardCharsets.UTF_16BE), "NULL");
-        put(all, "UTF-32", encoded("\uFEFF" + around(""), Charset.forName("UTF-32BE")), "UTF-32");
-        put(all, "EBCDIC", encoded("<?xml version='1.0'?>" + around(""), Charset.forName("IBM037")), "");
+        put(all, "UTF-16", ("\uFEFF" + around("")).getBytes(StandardCharsets.UTF_16LE), "UTF-16");
+        put(all, "UTF-16 without a mark", around("").getBytes(StandardCharsets.UTF_16BE), "NULL");
+        put(all, "UTF-32", ("\uFEFF" + around("")).getBytes(Charset.forName("UTF-32BE")), "UTF-32");
+        put(all, "EBCDIC", ("<?xml version='1.0'?>" + around("")).getBytes(Charset.forName("IBM037")), "");
         put(all, "version 2", "<?xml version='2.0'?>" + around(""), "version");
         put(all, "declaration twice", "<?xml version='1.0'?><?xml version='1.0'?>" + around(""), "xml");
         return all;
@@ -105,11 +105,7 @@ final class HostileDocuments {
     private static String entityBomb() {
         StringBuilder dtd = new StringBuilder("<!DOCTYPE instance [<!ENTITY e0 \"ha\">");
         for (int i = 1; i < 30; i++) {
-            dtd.append("<!ENTITY e")
-                    .append(i)
-                    .append(" \"")
-                    .append(("&e" + (i - 1) + ";").repeat(10))
-                    .append("\">");
+            dtd.append("<!ENTITY e%d \"%s\">".formatted(i, ("&e" + (i - 1) + ";").repeat(10)));
         }
         return dtd.append("]>").append(around("<sid>&e29;</sid>")).toString();
     }
@@ -141,11 +137,7 @@ final class HostileDocuments {
     }
 
     private static byte[] latin(String declaration) {
-        return encoded(declaration + around("<sid>\u00e9x</sid>"), StandardCharsets.ISO_8859_1);
-    }
-
-    private static byte[] encoded(String text, Charset charset) {
-        return text.getBytes(charset);
+        return (declaration + around("<sid>\u00e9x</sid>")).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns {@code text} and {@code odd}, followed by the valid end of a document. */

@@ -47,17 +47,9 @@ class NodeStatusTest {
     }
 
     @Test
-    void a_node_that_does_not_register_itself_shows_no_instance() {
-        NodeStatus alone = new NodeStatus(STATUS.machine(), STATUS.peers(), null);
-
-        assertThat(new String(alone.xml(), StandardCharsets.UTF_8)).doesNotContain("instanceInfo");
-        assertThat(new String(alone.json(), StandardCharsets.UTF_8)).doesNotContain("instanceInfo");
-    }
-
-    @Test
     void the_uptime_includes_days() {
         NodeStatus old = new NodeStatus(
-                new NodeStatus.Machine(1, 0, 0, Duration.ofMinutes(2 * 24 * 60 + 61)), STATUS.peers(), null);
+                new NodeStatus.Machine(1, 0, 0, Duration.ofMinutes(2 * 24 * 60 + 61)), STATUS.peers(), SELF);
 
         assertThat(old.generalStats())
                 .containsEntry("server-uptime", "2 days 01:01")

@@ -28,7 +28,7 @@ public final class WholeDocuments {
     public static byte[] gzip(List<Deflated> parts) {
         List<byte[]> pieces = new ArrayList<>();
         try {
-            Deflated.GzipMember gzip = Deflated.GzipMember.start(pieces::add);
+            Deflated.GzipMember gzip = new Deflated.GzipMember(pieces::add);
             for (Deflated part : parts) {
                 gzip.add(part);
             }

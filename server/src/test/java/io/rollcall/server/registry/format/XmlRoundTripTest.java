@@ -10,6 +10,7 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.testkit.Instances;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.Test;
 
 class XmlRoundTripTest {
@@ -88,9 +90,7 @@ class XmlRoundTripTest {
 
     @Test
     void both_layouts_are_well_formed_for_a_parser_with_namespace_support() throws Exception {
-        DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-        factory.setNamespaceAware(true);
-        DocumentBuilder parser = factory.newDocumentBuilder();
+        DocumentBuilder parser = parser();
         for (int seed = 0; seed < ROUNDS / 10; seed++) {
             RegisteredInstance made = GeneratedInstances.of(seed);
             Application application = new Application(made.key().app(), List.of(made, made));
@@ -117,12 +117,9 @@ class XmlRoundTripTest {
                 Instance.of("A", "i", "h", "10.0.0.1", new Port(80, true)).withMetadata(pairs);
 
         byte[] xml = WholeDocuments.of(
-                EurekaXml.application(false), List.of(new Application("A", List.of(registered(odd)))));
+                EurekaXml.application(false), List.of(new Application("A", List.of(Instances.registered(odd)))));
 
-        DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-        factory.setNamespaceAware(true);
-        assertThat(factory.newDocumentBuilder()
-                        .parse(new ByteArrayInputStream(xml))
+        assertThat(parser().parse(new ByteArrayInputStream(xml))
                         .getElementsByTagName("nul")
                         .item(0)
                         .getTextContent())
@@ -144,7 +141,7 @@ class XmlRoundTripTest {
         assertThat(EurekaXml.readRegistration(EurekaXml.instance(read), 42)).isEqualTo(read);
     }
 
-    private static RegisteredInstance registered(Instance instance) {
-        return new RegisteredInstance(instance, GeneratedInstances.of(1).registration());
+    private static DocumentBuilder parser() throws ParserConfigurationException {
+        return DocumentBuilderFactory.newDefaultNSInstance().newDocumentBuilder();
     }
 }

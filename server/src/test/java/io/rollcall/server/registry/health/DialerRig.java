@@ -1,27 +1,24 @@
 package io.rollcall.server.registry.health;
 
-import io.rollcall.client.loop.Loop;
-import io.rollcall.testkit.Eventually;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.config.checks.ExpectedCodes;
 import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
+import io.rollcall.testkit.Eventually;
 import java.net.InetAddress;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
 
 /** A network dialer for tests on loopback. Its clock stands still, so no dial times out unless a test lets it. */
@@ -118,7 +115,8 @@ final class DialerRig implements Loop, AutoCloseable {
     }
 
     static CheckResult await(CompletableFuture<CheckResult> result) {
-        return result.orTimeout(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return result.orTimeout(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     CheckResult dial(CheckTarget target) {

@@ -1,7 +1,5 @@
 package io.rollcall.server.registry.health;
 
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
@@ -17,13 +15,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
-import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.config.checks.ExpectedCodes;
 import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,13 +33,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLContext;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +118,8 @@ class NetworkDialerTest {
     void the_request_has_the_configured_path_and_headers() {
         answers(aResponse());
 
-        assertThat(dial(Map.of("X-Probe", "rollcall", "Accept", "text/plain"), "200-299").kind())
+        assertThat(dial(Map.of("X-Probe", "rollcall", "Accept", "text/plain"), "200-299")
+                        .kind())
                 .isEqualTo(CheckResult.Kind.GOOD);
         server.verify(getRequestedFor(urlEqualTo("/health"))
                 .withHeader("Host", equalTo("127.0.0.1:" + server.port()))

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.health;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server on loopback with scripted behaviour that records how each connection ended. */
 public final class OddServer implements AutoCloseable {

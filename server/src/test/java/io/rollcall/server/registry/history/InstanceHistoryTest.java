@@ -43,14 +43,14 @@ class InstanceHistoryTest {
             add("r" + i, EventType.REGISTERED);
         }
 
-        assertThat(history.size()).isEqualTo(MOST);
+        assertThat(history.bytes() / InstanceHistory.BYTES_PER_EVENT).isEqualTo(MOST);
         assertThat(of("listed")).isEmpty();
         assertThat(of("expired")).containsExactly(EventType.REGISTERED, EventType.EXPIRED);
         for (int i = 0; i < 5 * MOST; i++) {
             add("e" + i, EventType.EXPIRED);
         }
 
-        assertThat(history.size()).isEqualTo(MOST);
+        assertThat(history.bytes() / InstanceHistory.BYTES_PER_EVENT).isEqualTo(MOST);
         assertThat(of("expired")).isEmpty();
         assertThat(of("e" + (5 * MOST - 1))).containsExactly(EventType.EXPIRED);
         assertThat(of("cancelled")).containsExactly(EventType.REGISTERED, EventType.CANCELLED);
@@ -124,6 +124,6 @@ class InstanceHistoryTest {
         assertThat(before).hasSize(2);
         assertThat(of("gone")).isEmpty();
         assertThat(of("listed")).hasSize(1);
-        assertThat(history.size()).isEqualTo(1);
+        assertThat(history.bytes() / InstanceHistory.BYTES_PER_EVENT).isEqualTo(1);
     }
 }

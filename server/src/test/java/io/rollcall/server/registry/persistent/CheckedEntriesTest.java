@@ -1,11 +1,5 @@
 package io.rollcall.server.registry.persistent;
 
-import java.io.IOException;
-import java.net.Socket;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -13,14 +7,20 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a complete node with real health checks. */
@@ -69,7 +69,10 @@ class CheckedEntriesTest {
             target.close();
             Eventually.until(() -> shownStatus(node).equals("DOWN"));
             assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("CHECKED");
-            assertThat(node.json("/api/v1/applications/DB").at("/instances/0/health").asText()).isEqualTo("DOWN");
+            assertThat(node.json("/api/v1/applications/DB")
+                            .at("/instances/0/health")
+                            .asText())
+                    .isEqualTo("DOWN");
 
             target = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
             Eventually.until(() -> shownStatus(node).equals("UP"));
@@ -86,7 +89,9 @@ class CheckedEntriesTest {
             assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("REFUSED");
             assertThat(node.json(DB).at("/check/says").asText()).contains("health.allow");
             assertThat(node.json(DB).path("health").isNull()).isTrue();
-            assertThat(node.json("/api/v1/cluster").at("/counters/health.refused").asLong())
+            assertThat(node.json("/api/v1/cluster")
+                            .at("/counters/health.refused")
+                            .asLong())
                     .as("the counter for alerts")
                     .isPositive();
             assertThat(shownStatus(node)).isEqualTo("UP");
@@ -98,7 +103,8 @@ class CheckedEntriesTest {
     void a_node_that_stops_closes_the_connection_of_a_running_check() throws IOException {
         Socket check;
         try (LocalNode node = new LocalNode("health.enabled=true")) {
-            register(node, Map.of("rollcall.check", "http", "rollcall.check.timeout", "5s")).expect(200);
+            register(node, Map.of("rollcall.check", "http", "rollcall.check.timeout", "5s"))
+                    .expect(200);
             node.pass(Duration.ofSeconds(2));
             check = target.accept();
             assertThat(check.getInputStream().readNBytes(3)).asString().isEqualTo("GET");

@@ -10,6 +10,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -36,11 +37,7 @@ class ApplicationViewTest {
     }
 
     static StatusCounts recount(Collection<LiveInstance> instances) {
-        StatusCounts counts = StatusCounts.ZERO;
-        for (LiveInstance shown : instances) {
-            counts = counts.plus(shown.status(), 1);
-        }
-        return counts;
+        return StatusCounts.of(instances.stream().map(LiveInstance::status));
     }
 
     private void check(String when) {
@@ -48,18 +45,16 @@ class ApplicationViewTest {
             assertThat(view).as(when).isNull();
             return;
         }
-        assertThat(view).as(when).isNotNull();
-        if (view != null) {
-            assertThat(view.instances()).as(when).isEqualTo(List.copyOf(model.values()));
-            assertThat(view.counts()).as(when).isEqualTo(recount(model.values()));
-            List<LiveInstance> inBlocks = new ArrayList<>();
-            for (Block block : view.blocks()) {
-                assertThat(block.size()).as(when).isBetween(1, Block.CAPACITY);
-                assertThat(block.counts()).as(when).isEqualTo(recount(block.instances()));
-                inBlocks.addAll(block.instances());
-            }
-            assertThat(inBlocks).as(when).isEqualTo(List.copyOf(model.values()));
+        ApplicationView held = Objects.requireNonNull(view, when);
+        assertThat(held.instances()).as(when).isEqualTo(List.copyOf(model.values()));
+        assertThat(held.counts()).as(when).isEqualTo(recount(model.values()));
+        List<LiveInstance> inBlocks = new ArrayList<>();
+        for (Block block : held.blocks()) {
+            assertThat(block.size()).as(when).isBetween(1, Block.CAPACITY);
+            assertThat(block.counts()).as(when).isEqualTo(recount(block.instances()));
+            inBlocks.addAll(block.instances());
         }
+        assertThat(inBlocks).as(when).isEqualTo(List.copyOf(model.values()));
     }
 
     @Test
@@ -126,7 +121,6 @@ class ApplicationViewTest {
         put(shown("APP", "b", InstanceStatus.UP));
         remove("a");
         remove("c");
-        model.put("b", shown("APP", "b", InstanceStatus.UP));
         assertThat(view == null ? 0 : view.instances().size()).isEqualTo(1);
     }
 }

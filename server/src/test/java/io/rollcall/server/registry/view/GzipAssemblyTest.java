@@ -169,11 +169,8 @@ class GzipAssemblyTest {
     }
 
     private Path compressed() throws IOException {
-        Answer.Whole answer =
-                (Answer.Whole) Objects.requireNonNull(registryOf(150).read(Query.ALL, GZIP));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        answer.writeTo(out);
-        return Files.write(directory.resolve("answer.gz"), out.toByteArray());
+        Answer answer = Objects.requireNonNull(registryOf(150).read(Query.ALL, GZIP));
+        return Files.write(directory.resolve("answer.gz"), ViewFixtures.bytes(answer));
     }
 
     private void assertReadBy(String... command) throws Exception {

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.view;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
+import static io.rollcall.server.registry.view.ViewFixtures.bytes;
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
 import static io.rollcall.server.registry.view.ViewFixtures.reader;
 import static io.rollcall.server.registry.view.ViewFixtures.run;
@@ -19,7 +20,6 @@ import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.ManualLoop;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,13 +48,6 @@ class IdleRecompressorTest {
 
     private Answer full() {
         return Objects.requireNonNull(reader.read(Query.ALL, GZIP));
-    }
-
-    private static byte[] bytes(Answer answer) {
-        ByteBuffer bytes = ((Answer.Whole) answer).bytes();
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.get(copy);
-        return copy;
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.Rendering;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,21 +23,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LargeAnswersTest {
+    private static final List<LiveInstance> LARGE = large();
+
     private final HeapBudget budget = new HeapBudget(32 << 20);
     private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), budget);
     private final RegistryReader reader = ViewFixtures.reader(publisher);
 
-    /** Publishes instances with 20 KB that compress only to about half. */
-    private static void fill(ViewPublisher to, int instances) {
+    /** 80 instances with 20 KB that compress only to about half. */
+    private static List<LiveInstance> large() {
+        List<LiveInstance> all = new ArrayList<>();
         Random random = new Random(1);
-        for (int i = 0; i < instances; i++) {
+        for (int i = 0; i < 80; i++) {
             byte[] noise = new byte[10_000];
             random.nextBytes(noise);
             LiveInstance small = ViewFixtures.shown("APP" + i % 2, "i" + i, InstanceStatus.UP);
             Instance large = small.encoded()
                     .instance()
                     .withMetadata(Map.of("a", HexFormat.of().formatHex(noise)));
-            to.changed(new LiveInstance(
+            all.add(new LiveInstance(
                     small.key(),
                     EncodedInstance.of(large.withLastDirtyTimestamp(1)),
                     small.status(),
@@ -45,6 +49,7 @@ class LargeAnswersTest {
                     1,
                     small.action()));
         }
+        return all;
     }
 
     private void fillTheRegistryShare() {
@@ -57,8 +62,8 @@ class LargeAnswersTest {
     void an_answer_without_room_is_streamed_with_the_same_content(Rendering.Format format, boolean gzip) {
         Rendering rendering = new Rendering(format, false, gzip);
         ViewPublisher roomy = ViewFixtures.publisher();
-        fill(roomy, 80);
-        fill(publisher, 80);
+        LARGE.forEach(roomy::changed);
+        LARGE.forEach(publisher::changed);
         fillTheRegistryShare();
 
         for (Query query : List.of(Query.ALL, Query.DELTA, new Query.OneApplication("APP0"))) {
@@ -71,7 +76,7 @@ class LargeAnswersTest {
 
     @Test
     void caches_shrink_when_the_registry_grows() {
-        fill(publisher, 80);
+        LARGE.forEach(publisher::changed);
         assertThat(reader.read(Query.ALL, GZIP)).isInstanceOf(Answer.Whole.class);
         reader.trim();
         assertThat(budget.used(Share.CACHED_ANSWERS)).isGreaterThan(1_600_000);
@@ -85,7 +90,7 @@ class LargeAnswersTest {
 
     @Test
     void blocks_of_large_instances_stay_small() {
-        fill(publisher, 80);
+        LARGE.forEach(publisher::changed);
 
         assertThat(blocks()).allMatch(block -> block.size() * 20_000 <= Block.MAX_BYTES);
         assertThat(blocks().mapToInt(Block::size).sum()).isEqualTo(80);

@@ -118,7 +118,7 @@ class RenderedOnceTest {
         Block before = null;
         for (ApplicationView application : publisher.current().applications().all()) {
             for (Block block : application.blocks()) {
-                pieces.add(block.deflated(before, block == application.blocks().get(0), nothingNew, new BlockCache(0)));
+                pieces.add(block.deflated(before, block == application.blocks().get(0), nothingNew, new BlockCache()));
                 before = block;
             }
         }

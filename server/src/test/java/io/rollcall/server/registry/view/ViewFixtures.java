@@ -19,6 +19,7 @@ import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.TestProcess;
 import java.io.ByteArrayInputStream;
@@ -79,7 +80,7 @@ public final class ViewFixtures {
     /** Runs a program and returns its output. Aborts the test if the program is not installed. */
     static String run(String... command) {
         try {
-            return TestProcess.run(Duration.ofSeconds(20), List.of(command));
+            return TestProcess.run(Eventually.PATIENCE, List.of(command));
         } catch (UncheckedIOException missing) {
             return abort("not tried with " + command[0] + ": " + missing.getMessage());
         }
@@ -100,7 +101,8 @@ public final class ViewFixtures {
                     run -> new Thread(run).start()));
         }
         return results.stream()
-                .map(result -> result.orTimeout(1, TimeUnit.MINUTES).join())
+                .map(result -> result.orTimeout(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                        .join())
                 .toList();
     }
 
@@ -115,14 +117,19 @@ public final class ViewFixtures {
 
     /** The uncompressed bytes of an answer. */
     public static byte[] plain(RegistryReader reader, Query query, Rendering rendering) {
-        Answer answer = Objects.requireNonNull(reader.read(query, rendering), "no answer");
+        byte[] sent = bytes(Objects.requireNonNull(reader.read(query, rendering), "no answer"));
+        return rendering.gzip() ? Gzip.unpack(sent) : sent;
+    }
+
+    /** The bytes of an answer as they are sent. */
+    static byte[] bytes(Answer answer) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             answer.writeTo(out);
-            return rendering.gzip() ? Gzip.unpack(out.toByteArray()) : out.toByteArray();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
+        return out.toByteArray();
     }
 
     static Applications read(RegistryReader reader, Query query, Rendering rendering) {
@@ -157,10 +164,8 @@ public final class ViewFixtures {
     }
 
     static String hash(Map<InstanceKey, RegisteredInstance> instances) {
-        StatusCounts counts = StatusCounts.ZERO;
-        for (RegisteredInstance instance : instances.values()) {
-            counts = counts.plus(instance.instance().status(), 1);
-        }
-        return counts.appsHashCode();
+        return StatusCounts.of(
+                        instances.values().stream().map(each -> each.instance().status()))
+                .appsHashCode();
     }
 }

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.replication.replica.ReaderPosition;
-import io.rollcall.server.registry.history.InstanceHistory;
-import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -51,7 +48,7 @@ class CatchUpTest {
     }
 
     @Test
-    void a_round_searches_once_for_each_position_and_accepts_few_different_positions() throws Exception {
+    void a_round_searches_once_for_each_position_and_accepts_few_different_positions() {
         WatchToken before = tokenBeforeChanges();
         CatchUp round = new CatchUp(rig.entries, new WatchJson(rig.json), before.minute());
         for (int i = 0; i < 500; i++) {
@@ -79,7 +76,7 @@ class CatchUpTest {
     }
 
     @Test
-    void watchers_at_many_different_positions_all_receive_what_they_missed() throws Exception {
+    void watchers_at_many_different_positions_all_receive_what_they_missed() {
         WatchToken before = tokenBeforeChanges();
         List<ScriptedConnection> back = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -94,7 +91,7 @@ class CatchUpTest {
     }
 
     @Test
-    void missed_changes_are_rendered_as_the_watcher_reads_them() throws Exception {
+    void missed_changes_are_rendered_as_the_watcher_reads_them() {
         WatchToken before = tokenBeforeChanges();
         ScriptedConnection slow = rig.stream(WatchFilter.ALL, before);
         // One beat and one event.

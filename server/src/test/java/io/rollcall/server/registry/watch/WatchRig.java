@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
@@ -8,13 +7,12 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -24,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A hub that watches a replica, on the test's own thread and in virtual time. */
 final class WatchRig {
-    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
-
     final ManualLoop loop = new ManualLoop();
     final WatchHub hub;
     final Replica replica;
@@ -34,18 +30,17 @@ final class WatchRig {
             shown -> utf8("{\"id\":\"" + shown.key().id() + "\"}");
 
     WatchRig() {
-        InstantSource wall = () -> START.plusNanos(loop.nanos());
         Config config = Config.of(Map.of("limits.watchers", "100000", "limits.watchers-per-address", "100000"));
         RegistryCore core = RegistryCore.create(
                 config,
-                new NodeId("rig", START.toEpochMilli()),
-                new RegistryCore.Inputs(wall, loop::nanos, new SplittableRandom(1), loop, loop),
+                new NodeId("rig", loop.millis()),
+                new RegistryCore.Inputs(loop, loop::nanos, new SplittableRandom(1), loop, loop),
                 caller -> true,
                 () -> true);
         replica = core.replica();
         entries = core.entries();
         // A hub of its own, because the tests decide how an instance is rendered.
-        hub = new WatchHub(core.source(), shown -> json.apply(shown), loop, wall, config);
+        hub = new WatchHub(core.source(), shown -> json.apply(shown), loop, loop, config);
     }
 
     static byte[] utf8(String text) {
@@ -53,9 +48,7 @@ final class WatchRig {
     }
 
     void register(String app, String id) {
-        replica.register(
-                Instances.registered(Instances.up(app, id).withLastDirtyTimestamp(START.toEpochMilli())),
-                RequestOrigin.CLIENT);
+        replica.register(Instances.registered(Instances.up(app, id)), RequestOrigin.CLIENT);
     }
 
     static WatchFilter vips(String... names) {
