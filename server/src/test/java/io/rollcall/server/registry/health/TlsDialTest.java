@@ -21,6 +21,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -192,7 +193,8 @@ class TlsDialTest {
     void an_endless_handshake_is_rejected() throws Exception {
         trust("TLS", named);
         // Handshake records that each start a message of 16 MB which never completes.
-        String record = "\u0016\u0003\u0003\u0040\u0000\u000b\u00ff\u00ff\u00ff" + "\0".repeat(16_380);
+        byte[] head = {22, 3, 3, 0x40, 0, 11, -1, -1, -1};
+        String record = new String(Arrays.copyOf(head, 5 + 16_384), StandardCharsets.ISO_8859_1);
         try (OddServer endless = OddServer.repeating("", record, 1)) {
             assertThat(dial(endless.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
             endless.awaitEnded(1);
