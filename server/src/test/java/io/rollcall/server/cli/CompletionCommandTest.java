@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 class CompletionCommandTest {
-
     @TempDir
     static Path folder = Path.of(".");
 

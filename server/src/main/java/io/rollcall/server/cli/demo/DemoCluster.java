@@ -48,7 +48,6 @@ public final class DemoCluster implements AutoCloseable {
             "io.rollcall.server.Main");
 
     private final int count;
-
     private final List<String> arguments;
     private final ThreadFactory threads;
     private final PrintWriter out;
@@ -66,7 +65,6 @@ public final class DemoCluster implements AutoCloseable {
 
     public DemoCluster(int count, List<String> arguments, ThreadFactory threads, PrintWriter out) {
         this.count = count;
-
         this.arguments = List.copyOf(arguments);
         this.threads = threads;
         this.out = out;

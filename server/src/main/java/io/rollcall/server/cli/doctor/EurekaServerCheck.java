@@ -17,7 +17,6 @@ import java.util.List;
  * @param servers without this node, which may be in the list
  */
 record EurekaServerCheck(Config config, List<PeerAddress> servers, RegistryHttp http) implements Check {
-
     @Override
     public List<Finding> run() {
         return servers.stream().map(server -> check(server.address())).toList();

@@ -14,7 +14,6 @@ import java.time.temporal.ChronoUnit;
  * @param ahead of the clock of this machine, to about a second; negative if it is behind
  */
 public record ClockReading(String node, Duration ahead) {
-
     /**
      * Reads the {@code Date} header of a health probe, which needs no credentials. Blocks.
      *

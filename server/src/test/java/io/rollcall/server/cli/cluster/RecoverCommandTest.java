@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 class RecoverCommandTest {
-
     @TempDir
     Path folder = Path.of(".");
 

@@ -13,6 +13,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Eventually;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,11 +28,18 @@ class DrainCommandTest {
 
     @Test
     void an_instance_is_taken_out_of_service() {
-        try (LocalNode node = new LocalNode()) {
+        try (LocalNode node = LocalNode.with().onlyVirtualTime().start()) {
             InstanceKey key = node.register("SHOP", "s-1");
             node.get("/eureka/apps");
 
-            CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", node.url());
+            CompletableFuture<CommandRun> drain = CompletableFuture.supplyAsync(
+                    () -> CommandRun.of("drain", "SHOP", "s-1", "--at", node.url()), task -> new Thread(task).start());
+            // The node looks at its watchers every 20 ms.
+            Eventually.until(() -> {
+                node.pass(Duration.ofMillis(20));
+                return drain.isDone();
+            });
+            CommandRun run = drain.join();
 
             assertThat(run.out().lines())
                     .containsExactly(

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class RegisterCommandTest {
-
     /** For commands that are refused before they register. */
     @AutoClose
     private static final LocalNode idle = new LocalNode();

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("system")
 class WatchCommandTest {
-
     private static final Instance SHOP = Instances.up("SHOP", "s-1");
 
     private static String await(TestProcess watch, String line) {

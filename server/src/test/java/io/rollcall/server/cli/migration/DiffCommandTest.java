@@ -66,8 +66,9 @@ class DiffCommandTest {
     }
 
     private CommandRun watch(String length, String timeout) {
-        String[] command = {"diff", ours.url(), theirs.url(), "--watch", "--for", length, "--timeout", timeout};
-        return CommandRun.onClock(() -> nanos, this::pause, command);
+        String command = "diff %s %s --watch --for %s --timeout %s --within 2m"
+                .formatted(ours.url(), theirs.url(), length, timeout);
+        return CommandRun.onClock(() -> nanos, this::pause, command.split(" ", -1));
     }
 
     private void pause(Duration pause) {

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A light Nacos client with one connection. It does nothing by itself, not even acknowledge a push. */
 final class GrpcClient implements AutoCloseable {
-
     /** Completes when the node has ended the stream or the connection; with the reason, or with the empty text. */
     final CompletableFuture<String> ended = new CompletableFuture<>();
 

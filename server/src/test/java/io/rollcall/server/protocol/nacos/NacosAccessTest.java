@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Logins, roles and TLS at both ports. */
 class NacosAccessTest {
-
     private static AccessList access;
 
     @AutoClose
