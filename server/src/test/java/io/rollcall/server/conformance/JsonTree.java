@@ -20,9 +20,9 @@ public final class JsonTree {
 
     private JsonTree() {}
 
-    public static Tree parse(byte[] document) {
+    public static Tree.Branch parse(byte[] document) {
         try {
-            return tree(JSON.readTree(document));
+            return tree(JSON.readTree(document)).asBranch();
         } catch (IOException e) {
             throw new AssertionError("not JSON: " + new String(document, StandardCharsets.UTF_8), e);
         }

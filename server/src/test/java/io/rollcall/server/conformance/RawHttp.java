@@ -18,9 +18,10 @@ public final class RawHttp implements AutoCloseable {
     private final URI base;
     private @Nullable HttpConnection connection;
 
-    public RawHttp(EurekaUnderTest server) {
-        this.base = server.base();
-    }
+    /** @param base the service URL, which ends with a slash */
+public RawHttp(URI base) { this.base = base; }
+
+public URI base() { return base; }
 
     public HttpAnswer send(Request request) {
         StringBuilder head = new StringBuilder(256);

@@ -44,7 +44,7 @@ public final class Registrations {
     private void modify(Tree.Branch instance) {
         String status = instance.text("status");
         String detour = status.equals("DOWN") ? "STARTING" : "DOWN";
-        register(with(with(instance, "status", detour), "overriddenStatus", "UNKNOWN"));
+        register(instance.with("status", Tree.text(detour)).with("overriddenStatus", Tree.text("UNKNOWN")));
         String path = pathOf(instance) + "/status?value=";
         if (instance.text("overriddenStatus").equals(status)) {
             expect(200, Request.of("PUT", path + status));
@@ -65,11 +65,6 @@ public final class Registrations {
         assertThat(http.send(request).status()).as("setting up: %s", request).isEqualTo(status);
     }
 
-    private static Tree.Branch with(Tree.Branch instance, String field, String text) {
-        TreeMap<String, Tree> fields = new TreeMap<>(instance.fields());
-        fields.put(field, Tree.text(text));
-        return new Tree.Branch(fields);
-    }
 
     private static String pathOf(Tree.Branch instance) {
         Map.Entry<String, String> key = Tree.keyOf(instance);

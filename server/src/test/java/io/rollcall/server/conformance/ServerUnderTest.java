@@ -7,26 +7,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the server under test. Apart from {@code RecordedAnomaliesTest}, no other class of this package uses classes
- * of Rollcall. By default the server is a node in this process that runs until the tests end.
+ * Provides the service URL of the server under test. Apart from {@code RecordedAnomaliesTest}, no other class of this
+ * package uses classes of Rollcall. By default the server is a node in this process that runs until the tests end.
  *
  * <p>{@code -Drollcall.test.url=http://host:port/eureka/} selects another server, and {@code
  * -Drollcall.test.url.nodelta=...} one with deltas disabled. {@code -Drollcall.test.deviations=off} declares that the
  * server is the reference, for which no deviation is allowed.
  */
 public final class ServerUnderTest {
-    private static final Map<String, EurekaUnderTest> STARTED = new HashMap<>();
+    private static final Map<String, String> STARTED = new HashMap<>();
 
     private ServerUnderTest() {}
 
     /** A server with test settings: no peers, no response cache, deltas enabled. */
-    public static EurekaUnderTest standard() {
-        return named("rollcall.test.url", Map.of());
+    public static URI standard() {
+        return named("rollcall.test.url");
     }
 
     /** A server with deltas disabled. */
-    public static EurekaUnderTest withoutDelta() {
-        return named("rollcall.test.url.nodelta", Map.of("delta.enabled", "false"));
+    public static URI withoutDelta() {
+        return named("rollcall.test.url.nodelta", "delta.enabled=false");
     }
 
     /** Whether the server is Rollcall with its deliberate deviations, not the reference. */
@@ -34,17 +34,8 @@ public final class ServerUnderTest {
         return !"off".equals(System.getProperty("rollcall.test.deviations"));
     }
 
-    private static synchronized EurekaUnderTest named(String property, Map<String, String> settings) {
-        @Nullable String url = System.getProperty(property);
-        if (url != null && !url.isBlank()) {
-            URI base = URI.create(url);
-            return () -> base;
-        }
-        return STARTED.computeIfAbsent(property, unused -> start(settings));
-    }
-
-    private static EurekaUnderTest start(Map<String, String> settings) {
-        URI base = URI.create(LocalNode.inRealTime(settings).serviceUrl());
-        return () -> base;
-    }
+    private static synchronized URI named(String property, String... settings) {
+String url = System.getProperty(property, "");
+return URI.create(url.isBlank() ? STARTED.computeIfAbsent(property, unused -> LocalNode.inRealTime(settings).serviceUrl()) : url);
+}
 }

@@ -53,10 +53,10 @@ class TrapsTest {
     @Test
     void trap_01_answers_have_no_field_that_a_client_does_not_know() {
         register("i1", "UP", DIRTY);
-        Tree.Branch document = read("apps", JSON).asBranch();
+        Tree.Branch document = read("apps", JSON);
         assertThat(document.fields().keySet()).containsExactly("applications");
         Tree.Branch application =
-                document.branch("applications").items("application").get(0).asBranch();
+                document.branch("applications").items("application").get(0);
         assertThat(application.fields().keySet()).containsExactly("instance", "name");
         Tree.Branch instance = application.instances().get(0);
         assertThat(INSTANCE_FIELDS).containsAll(instance.fields().keySet());
@@ -122,7 +122,7 @@ class TrapsTest {
         expect(200, older.with("x-netflix-discovery-replication: TRUE"));
         HttpAnswer conflict = http.send(older.with("Accept: " + JSON).replicated());
         conflict.expect(409);
-        assertThat(Tree.of(conflict).asBranch().branch("instance").text("lastDirtyTimestamp"))
+        assertThat(Tree.of(conflict).branch("instance").text("lastDirtyTimestamp"))
                 .isEqualTo(String.valueOf(DIRTY));
         assertThat(statuses(Request.batch(item("i1", "Heartbeat", ",\"lastDirtyTimestamp\":" + (DIRTY - 1)))))
                 .containsExactly("409");
@@ -168,7 +168,7 @@ class TrapsTest {
     void trap_08_xml_of_a_single_instance_shows_the_true_status() {
         register("i1", "OUT_OF_SERVICE", DIRTY);
         String status =
-                read("apps/ORDERS/i1", XML).asBranch().branch("instance").text("status");
+                read("apps/ORDERS/i1", XML).branch("instance").text("status");
         assertThat(status).isEqualTo(ServerUnderTest.deviates() ? "OUT_OF_SERVICE" : "DOWN");
     }
 
@@ -216,11 +216,7 @@ class TrapsTest {
         List<Tree.Branch> changed = read("apps/delta", JSON).instances().stream()
                 .filter(instance -> instance.text("app").equals("ORDERS"))
                 .toList();
-        List<String> actions = new ArrayList<>();
-        changed.stream()
-                .filter(instance -> instance.text("instanceId").matches("i[123]"))
-                .forEach(instance -> actions.add(instance.text("instanceId") + instance.text("actionType")));
-        assertThat(actions).containsExactlyInAnyOrder("i1ADDED", "i2MODIFIED", "i3DELETED");
+        assertThat(changed).filteredOn(instance -> instance.text("instanceId").matches("i[123]")).extracting(instance -> instance.text("instanceId") + instance.text("actionType")).containsExactlyInAnyOrder("i1ADDED", "i2MODIFIED", "i3DELETED");
         assertThat(changed)
                 .allSatisfy(instance -> assertThat(instance.text("hostName")).endsWith(".example"));
     }
@@ -237,7 +233,7 @@ class TrapsTest {
                 .containsExactly("404", "200", "500", "200", "404");
         HttpAnswer empty = http.send(Request.batch());
         empty.expect(200);
-        assertThat(Tree.of(empty).asBranch().items("responseList")).isEmpty();
+        assertThat(Tree.of(empty).items("responseList")).isEmpty();
     }
 
     @Test
@@ -343,24 +339,24 @@ class TrapsTest {
     }
 
     private List<String> statuses(Request batch) {
-        return Tree.of(http.send(batch)).asBranch().items("responseList").stream()
-                .map(item -> item.asBranch().text("statusCode"))
+        return Tree.of(http.send(batch)).items("responseList").stream()
+                .map(item -> item.text("statusCode"))
                 .toList();
     }
 
     private Tree.Branch instance(String id) {
-        return read("apps/ORDERS/" + id, JSON).asBranch().branch("instance");
+        return read("apps/ORDERS/" + id, JSON).branch("instance");
     }
 
     private Tree.Branch applications(String path) {
-        return read(path, JSON).asBranch().branch("applications");
+        return read(path, JSON).branch("applications");
     }
 
     private String hash(String path) {
         return applications(path).text("apps__hashcode");
     }
 
-    private Tree read(String path, String format) {
+    private Tree.Branch read(String path, String format) {
         HttpAnswer reply = http.send(Request.get(path, format));
         assertThat(reply.status()).as(path).isEqualTo(200);
         return Tree.of(reply);

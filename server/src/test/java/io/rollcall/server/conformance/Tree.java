@@ -58,10 +58,17 @@ public sealed interface Tree {
             return fields.get(name) instanceof Branch branch ? branch : new Branch(new TreeMap<>());
         }
 
-        /** A list, empty when it is absent. */
-        public List<Tree> items(String name) {
-            return fields.get(name) instanceof Items list ? list.items() : List.of();
-        }
+        /** A list of objects, empty when it is absent. */
+public List<Branch> items(String name) {
+return fields.get(name) instanceof Items list ? list.items().stream().map(Tree::asBranch).toList() : List.of();
+}
+
+/** Returns a copy with a field added or replaced. */
+public Branch with(String name, Tree value) {
+SortedMap<String, Tree> changed = new TreeMap<>(fields);
+changed.put(name, value);
+return new Branch(changed);
+}
 
         @Override
         public String toString() {
@@ -172,7 +179,7 @@ public sealed interface Tree {
     }
 
     /** Parses the body of an answer as its Content-Type states. */
-    static Tree of(HttpAnswer answer) {
+    static Branch of(HttpAnswer answer) {
         return answer.mediaType().equals("application/xml")
                 ? XmlTree.parse(answer.content())
                 : JsonTree.parse(answer.content());

@@ -25,7 +25,7 @@ public final class XmlTree {
 
     private XmlTree() {}
 
-    public static Tree parse(byte[] document) {
+    public static Tree.Branch parse(byte[] document) {
         try {
             XMLStreamReader reader =
                     FACTORY.createXMLStreamReader(new ByteArrayInputStream(document), StandardCharsets.UTF_8.name());

@@ -127,7 +127,7 @@ class ContainersIT {
             Eventually.until(
                     "a write with ephemeral=" + ephemeral,
                     () -> nodes.get(0).status("PUT", "/api/v1" + path + "?ephemeral=" + ephemeral, body) / 100 == 2);
-            Eventually.until("the write arrives", () -> nodes.get(2).status("GET", "/api/v1" + path, "") == 200);
+            nodes.get(2).awaitStatus(200, "/api/v1" + path);
         }
         for (String container : containers.keySet()) {
             podman("exec", container, "bash", "/opt/rollcall/deploy/container/healthcheck");

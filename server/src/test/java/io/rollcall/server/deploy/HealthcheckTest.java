@@ -1,5 +1,7 @@
 package io.rollcall.server.deploy;
 
+import io.rollcall.testkit.Eventually;
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -17,15 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The health check of the container image finds the port of the node wherever it was set. */
 class HealthcheckTest {
-    private static final LocalNode NODE = LocalNode.inRealTime();
+    @AutoClose
+private static final LocalNode NODE = LocalNode.inRealTime();
 
     @TempDir
     Path folder = Path.of(".");
 
-    @AfterAll
-    static void stop() {
-        NODE.close();
-    }
 
     private int check(String config, Map<String, String> environment) throws Exception {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), config);
@@ -33,7 +32,7 @@ class HealthcheckTest {
                 "bash", Path.of("deploy", "container", "healthcheck").toString());
         script.environment().put("ROLLCALL_CONFIG", file.toString());
         script.environment().putAll(environment);
-        return TestProcess.start(script.redirectErrorStream(true), line -> {}).awaitEnd(Duration.ofSeconds(30));
+        return TestProcess.start(script.redirectErrorStream(true), line -> {}).awaitEnd(Eventually.PATIENCE);
     }
 
     @ParameterizedTest

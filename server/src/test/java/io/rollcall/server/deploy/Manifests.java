@@ -63,9 +63,6 @@ final class Manifests {
         return pod().path("containers").get(0);
     }
 
-    static Stream<JsonNode> each(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false);
-    }
 
     /** The hosts with which the guide calls {@code rollcall init}, by the name of the node. */
     static Map<String, List<String>> plannedNodes() throws IOException {

@@ -30,7 +30,7 @@ class ManifestsTest {
     private final Manifests manifests = new Manifests();
 
     private static List<String> texts(JsonNode list, String field) {
-        return Manifests.each(list).map(one -> one.path(field).asText()).toList();
+        return list.valueStream().map(one -> one.path(field).asText()).toList();
     }
 
     private List<String> podNames() {
@@ -42,7 +42,7 @@ class ManifestsTest {
 
     @Test
     void the_variables_are_settings_with_allowed_values() {
-        Map<String, String> variables = Manifests.each(manifests.container().path("env"))
+        Map<String, String> variables = manifests.container().path("env").valueStream()
                 .collect(Collectors.toMap(one -> one.path("name").asText(), one -> one.path("value")
                         .asText()));
 

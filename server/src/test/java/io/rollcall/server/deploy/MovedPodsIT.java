@@ -1,5 +1,6 @@
 package io.rollcall.server.deploy;
 
+import io.rollcall.server.process.traffic.LedgerEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -85,14 +86,6 @@ class MovedPodsIT {
         started.forEach(Pod::awaitReady);
     }
 
-    private void write(Pod at, int number) {
-        String body = InstanceBody.smallest("LEDGER", "entry")
-                .with("metadata", Map.of("number", String.valueOf(number)))
-                .json();
-        Eventually.until(
-                at.name + " takes entry " + number,
-                () -> at.node().status("PUT", "/api/v1/instances/LEDGER/entry?ephemeral=false", body) / 100 == 2);
-    }
 
     private static int read(Pod at) {
         return at.node()
@@ -118,12 +111,12 @@ class MovedPodsIT {
     @Test
     void nodes_that_return_with_other_addresses_are_the_same_members_and_have_all_entries() throws Exception {
         start(pods);
-        write(pods.get(0), 1);
+        new LedgerEntry("entry", 1).awaitPut(pods.get(0).node());
 
         Pod moved = Eventually.present("a leader", this::leader);
         Pod other = pods.get((pods.indexOf(moved) + 1) % pods.size());
         assertThat(moved.stop()).as(moved.output()).isZero();
-        write(other, 2);
+        new LedgerEntry("entry", 2).awaitPut(other.node());
         start(List.of(moved));
         assertThat(read(moved)).as(moved.output()).isEqualTo(2);
         awaitWhole();
@@ -131,7 +124,7 @@ class MovedPodsIT {
         pods.forEach(Pod::close);
         start(pods);
         awaitWhole();
-        write(moved, 3);
+        new LedgerEntry("entry", 3).awaitPut(moved.node());
         Eventually.until("the write arrives", () -> read(other) == 3);
     }
 }

@@ -53,7 +53,7 @@ final class Pod implements AutoCloseable {
         environment.put("ROLLCALL_RAFT_ELECTION_TIMEOUT", "2s");
         environment.put("ROLLCALL_SYNC_TIMEOUT", "2m");
         process = shell.start(
-                Manifests.each(container.path("command")).map(JsonNode::asText).toList());
+                container.path("command").valueStream().map(JsonNode::asText).toList());
     }
 
     /** The node as an operator calls it. */

@@ -38,7 +38,7 @@ record PrometheusProcess(TestProcess process, String url) implements HttpTarget,
 
     /** Returns an alert with this name that fires. */
     Optional<JsonNode> firing(String name) {
-        return StreamSupport.stream(json("/api/v1/alerts").at("/data/alerts").spliterator(), false)
+        return json("/api/v1/alerts").at("/data/alerts").valueStream()
                 .filter(alert -> alert.path("state").asText().equals("firing"))
                 .filter(alert -> alert.at("/labels/alertname").asText().equals(name))
                 .findFirst();

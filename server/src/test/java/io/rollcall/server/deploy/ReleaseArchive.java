@@ -13,15 +13,13 @@ public final class ReleaseArchive {
     private ReleaseArchive() {}
 
     /** Returns the newest archive. */
-    public static Path newest() {
+    public static Path newest() throws IOException {
         try (Stream<Path> built = Files.list(Path.of("target"))) {
             return Needs.file(
                     built.filter(file -> file.getFileName().toString().matches("rollcall-[\\d.]+\\.tar\\.gz"))
                             .max(Comparator.comparing(file -> file.toFile().lastModified()))
                             .orElse(Path.of("target", "rollcall-VERSION.tar.gz")),
                     "mvn -Prelease -Dmaven.test.skip");
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
         }
     }
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class ReleaseArchiveIT {
     private static final Path DOCS = Path.of("..", "docs");
-    private static final Guide METRICS = new Guide(DOCS.resolve("monitoring.md"));
+    private static final Guide METRICS = new Guide("docs/monitoring.md");
     private static final List<String> NAMES = List.of("a", "b", "c");
 
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -54,7 +54,7 @@ class ReleaseArchiveIT {
     }
 
     /** Unpacks the archive, and returns its folder. */
-    private Path unpack() {
+    private Path unpack() throws IOException {
         Path archive = ReleaseArchive.newest();
         TestProcess.run(Duration.ofMinutes(1), List.of("tar", "xzf", archive.toString(), "-C", folder.toString()));
         return folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
@@ -62,7 +62,7 @@ class ReleaseArchiveIT {
 
     /** Returns a block of a guide, with the addresses of this test. */
     private String block(Guide guide, String name) {
-        return SecurityGuideIT.placed(String.join("\n", guide.block(name).lines()) + "\n", ports);
+        return SecurityGuideIT.placed(guide.text(name) + "\n", ports);
     }
 
     private SecuredNode node(int index, HttpClient client, String credentials) {

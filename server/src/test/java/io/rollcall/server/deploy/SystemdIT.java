@@ -42,7 +42,7 @@ class SystemdIT {
         return page.substring(page.indexOf("\n## systemd\n")).split("```\n", 3)[1];
     }
 
-    private static TestProcess boot(String tree) {
+    private static TestProcess boot(String tree) throws IOException {
         Path archive = ReleaseArchive.newest();
         List<String> command = new ArrayList<>(List.of("systemd-nspawn", "--register=no", "--keep-unit", "--boot"));
         command.addAll(List.of("--private-network", "--volatile=overlay", "--console=pipe", "--directory=" + tree));

@@ -1,5 +1,7 @@
 package io.rollcall.server.deploy;
 
+import io.rollcall.testkit.Eventually;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.testkit.Needs;
@@ -24,12 +26,6 @@ class SystemdUnitTest {
         String unit = Files.readString(UNIT).replace("/opt/rollcall/bin/rollcall", script.toString());
         Path file = Files.writeString(folder.resolve("rollcall.service"), unit);
 
-        TestProcess checker = TestProcess.start(
-                new ProcessBuilder(analyze.toString(), "verify", file.toString()).redirectErrorStream(true),
-                line -> {});
-
-        int exit = checker.awaitEnd(Duration.ofSeconds(60));
-        assertThat(checker.output()).isEmpty();
-        assertThat(exit).isZero();
+        assertThat(TestProcess.run(Eventually.PATIENCE, List.of(analyze.toString(), "verify", file.toString()))).isEmpty();
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the page about backups, as printed except for hosts and folders. */
 class BackupGuideTest {
-    private static final Guide GUIDE = new Guide(Path.of("..", "docs", "backup.md"));
+    private static final Guide GUIDE = new Guide("docs/backup.md");
     private static final String ENTRY = "/api/v1/instances/DB/db-1";
 
     @TempDir
@@ -57,15 +57,9 @@ class BackupGuideTest {
         }
         String cluster = Pattern.compile("raft.cluster: (\\S+)")
                 .matcher(run("recover", "", "--yes"))
-                .results()
-                .map(MatchResult::group)
-                .findFirst()
-                .orElseThrow()
-                .replace("raft.cluster: ", "");
+                .results().findFirst().orElseThrow().group(1);
         try (LocalNode recovered = node("rollcall-data", cluster)) {
-            Eventually.until(
-                    "the entry is there",
-                    () -> recovered.get(ENTRY + "?consistent=true").status() == 200);
+            Eventually.until(() -> recovered.get(ENTRY + "?consistent=true").status() == 200);
         }
         assertThat(GUIDE.names()).isEqualTo(List.of("save", "restore", "recover"));
     }

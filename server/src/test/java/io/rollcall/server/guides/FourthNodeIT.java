@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @LongRun
 class FourthNodeIT {
-    private static final Guide GUIDE = new Guide(Path.of("..", "docs", "cluster.md"));
+    private static final Guide GUIDE = new Guide("docs/cluster.md");
 
     private static final List<String> FIRST = List.of("a", "b", "c");
 
@@ -60,7 +60,7 @@ class FourthNodeIT {
     }
 
     private String block(String name) {
-        return placed(String.join("\n", GUIDE.block(name).lines()));
+        return placed(GUIDE.text(name));
     }
 
     private String run(String script) {
@@ -115,23 +115,17 @@ class FourthNodeIT {
         }
         start("d");
         SecuredNode fourth = node("d");
-        Eventually.until("d runs", () -> fourth.status("GET", "/health/live", "") == 200);
+        fourth.awaitStatus(200, "/health/live");
         run(block("join"));
         awaitReady("d");
 
         assertThat(fourth.read("/api/v1/raft").path("members")).hasSize(4);
-        assertThat(fourth.status("GET", "/api/v1/instances/DB/before?consistent=true", ""))
-                .isEqualTo(200);
+        fourth.getJson("/api/v1/instances/DB/before?consistent=true").expect(200);
         run("rollcall register db --id after --host 10.0.0.1 --port 5432 --persistent --at " + fourth.origin());
         SecuredNode old = node("a");
-        assertThat(old.status("GET", "/api/v1/instances/DB/after?consistent=true", ""))
-                .isEqualTo(200);
-        assertThat(old.status(
-                        "POST",
-                        "/eureka/apps/SHOP",
-                        InstanceBody.up("SHOP", "s-1").toString()))
-                .isEqualTo(204);
-        Eventually.until("d lists it", () -> fourth.status("GET", "/eureka/apps/SHOP/s-1", "") == 200);
+        old.getJson("/api/v1/instances/DB/after?consistent=true").expect(200);
+        old.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
+        fourth.awaitStatus(200, "/eureka/apps/SHOP/s-1");
         Eventually.until(
                 "all nodes reach each other",
                 () -> old.cluster().at("/mesh/whole").asBoolean());

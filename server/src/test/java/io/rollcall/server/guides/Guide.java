@@ -45,10 +45,10 @@ public final class Guide {
         }
     }
 
-    /** @param page the Markdown file, relative to the module */
-    public Guide(Path page) {
+    /** @param page the Markdown file, relative to the root of the project */
+public Guide(String page) {
         try {
-            Matcher matcher = BLOCK.matcher(Files.readString(page));
+            Matcher matcher = BLOCK.matcher(Files.readString(Path.of("..", page)));
             while (matcher.find()) {
                 add(matcher.group(2), matcher.group(3).replaceAll("(?m)^" + matcher.group(1), ""));
             }
@@ -77,7 +77,10 @@ public final class Guide {
         return block;
     }
 
-    List<String> names() {
+    /** Returns the lines of a block as one text. */
+public String text(String name) { return String.join("\n", block(name).lines()); }
+
+List<String> names() {
         return new ArrayList<>(blocks.keySet());
     }
 }

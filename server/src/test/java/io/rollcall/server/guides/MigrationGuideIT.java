@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class MigrationGuideIT {
-    private static final Guide GUIDE = new Guide(Path.of("..", "docs", "migration.md"));
+    private static final Guide GUIDE = new Guide("docs/migration.md");
     private static final TreeSet<String> DONE = new TreeSet<>();
 
     @TempDir
@@ -116,7 +116,7 @@ class MigrationGuideIT {
         }
 
         void awaitFleet(String machine) {
-            fleet.awaitListed(at(machine));
+            at(machine).awaitListed(fleet.ids());
         }
 
         void watch(String machine) {

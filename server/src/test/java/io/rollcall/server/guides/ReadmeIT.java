@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the commands of the README in a shell, from top to bottom, as printed except for the build and the ports. */
 @Tag("system")
 class ReadmeIT {
-    private static final Guide README = new Guide(Path.of("..", "README.md"));
+    private static final Guide README = new Guide("README.md");
 
     private static final Pattern PORT = Pattern.compile("\\b([89])76([123])\\b");
 
@@ -50,12 +50,11 @@ class ReadmeIT {
 
         shell.start(script("cluster"));
         List.of(0, 1, 2).forEach(this::awaitReady);
-        Eventually.until(
-                "the group has a leader",
-                () -> node(0).status("GET", "/api/v1/instances/ORDERS-DB/db-1?consistent=true", "") == 404);
+        // The answer needs a leader.
+node(0).awaitStatus(404, "/api/v1/instances/ORDERS-DB/db-1?consistent=true");
         // On a busy machine, an election can come between.
         Eventually.asserted(() -> run("persistent"));
-        Eventually.until(() -> node(2).get("/eureka/apps/ORDERS-DB/db-1").status() == 200);
+        node(2).awaitStatus(200, "/eureka/apps/ORDERS-DB/db-1");
 
         assertThat(run("init")).contains("registry.example.org");
         assertThat(done).containsExactlyElementsOf(README.names());
@@ -76,7 +75,7 @@ class ReadmeIT {
     /** Returns a block. Its shell lasts as long as its background jobs. */
     private String script(String name) {
         done.add(name);
-        String printed = String.join("\n", README.block(name).lines())
+        String printed = README.text(name)
                 .replace("mvn -Dmaven.test.skip package && java -jar server/target/rollcall.jar", "rollcall");
         String script = PORT.matcher(printed).replaceAll(port -> {
             int index = Integer.parseInt(port.group(2)) - 1 + (port.group(1).equals("9") ? 3 : 0);

@@ -82,7 +82,7 @@ class SecuredMoveIT {
     private void callAs(String scheme, HttpClient client, String credentials, Traffic traffic) {
         for (RollcallProcess node : cluster.nodes) {
             SecuredNode caller = new SecuredNode(scheme + "://" + node.address(), client, credentials);
-            Eventually.until(() -> caller.status("GET", "/eureka/apps", "") == 200);
+            caller.awaitStatus(200, "/eureka/apps");
             node.callAs(caller);
         }
         traffic.assertNoErrors(cluster::output);
@@ -108,9 +108,7 @@ class SecuredMoveIT {
 
     /** Gives each node a folder with its keys and an access file, and returns a client that trusts the nodes. */
     private HttpClient prepare() throws IOException {
-        SecuredSetup setup = SecuredSetup.create(
-                folder,
-                cluster.nodes.stream().map(node -> node + "=" + node.address()).toList());
+        SecuredSetup setup = SecuredSetup.create(folder, cluster);
         for (RollcallProcess node : cluster.nodes) {
             Path own = Files.move(setup.folder().resolve(node.name()), folder.resolve(node.name()));
             node.in(own).without("bind", "peers").with("config=" + folder.resolve("rollcall.yaml"));
@@ -118,7 +116,9 @@ class SecuredMoveIT {
         return setup.client();
     }
 
-    @ParameterizedTest(name = "from {0}")
+    private static Set<String> withEntry(Set<String> ids) { return Stream.concat(ids.stream(), Stream.of("entry")).collect(Collectors.toSet()); }
+
+@ParameterizedTest(name = "from {0}")
     @EnumSource(names = {"CURRENT", "FIRST"})
     void no_request_fails_while_a_cluster_is_secured_and_opened_again(RollcallJar before) throws IOException {
         if (before == RollcallJar.FIRST) {
@@ -137,8 +137,7 @@ class SecuredMoveIT {
         LedgerEntry.awaitEqual(cluster.nodes);
 
         try (Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes);
-                Watch watch = Watch.ofEveryList(cluster.nodes, traffic.ids());
-                Watch entry = Watch.ofEveryList(cluster.nodes, Set.of("entry"))) {
+                Watch watch = Watch.ofEveryList(cluster.nodes, withEntry(traffic.ids()))) {
             cluster.of(RollcallJar.CURRENT);
             if (before != RollcallJar.CURRENT) {
                 roll(open, traffic);
@@ -158,8 +157,7 @@ class SecuredMoveIT {
             callAs("https", client, newSecret(), traffic);
             access("access remove clients --old");
             for (RollcallProcess node : cluster.nodes) {
-                SecuredNode caller = new SecuredNode("https://" + node.address(), client, old);
-                Eventually.until(() -> caller.status("GET", "/eureka/apps", "") == 401);
+                new SecuredNode("https://" + node.address(), client, old).awaitStatus(401, "/eureka/apps");
             }
 
             roll(third, traffic);
@@ -168,7 +166,6 @@ class SecuredMoveIT {
             cluster.of(before);
             roll(open, traffic);
             watch.assertNothingLost(cluster::output);
-            entry.assertNothingLost(cluster::output);
         }
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("system")
 public class SecurityGuideIT {
-    public static final Guide GUIDE = new Guide(Path.of("..", "docs", "security.md"));
+    public static final Guide GUIDE = new Guide("docs/security.md");
 
     private static final Pattern HOST = Pattern.compile("10\\.0\\.0\\.([567])(:8761)?");
 
@@ -51,7 +51,7 @@ public class SecurityGuideIT {
     /** Returns the lines of a block, for nodes on this machine. */
     private String script(String name) {
         done.add(name);
-        return placed(String.join("\n", GUIDE.block(name).lines()), ports).replace("&& rollcall", "&& exec rollcall");
+        return placed(GUIDE.text(name), ports).replace("&& rollcall", "&& exec rollcall");
     }
 
     /** Replaces the hosts of the page by ports of this machine. */
@@ -79,8 +79,8 @@ public class SecurityGuideIT {
         try (TestProcess node = shell.start(script("start"))) {
             Eventually.until("the node is ready", () -> node.output().contains("Eureka clients") && node("").isReady());
             assertThat(run("ready")).contains("UP");
-            assertThat(node("").get("/eureka/apps").status()).isEqualTo(401);
-            assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
+            node("").get("/eureka/apps").expect(401);
+            node("clients:" + clients).get("/eureka/apps").expect(200);
 
             assertThat(run("access")).contains("orders      register=ORDERS*", "Removed 1 of 1");
 
@@ -88,12 +88,11 @@ public class SecurityGuideIT {
             assertThat(run("operate")).contains("\"state\"");
 
             String second = SecuredSetup.secrets(run("second-secret")).get(0);
-            Eventually.until(() -> node("clients:" + second).get("/eureka/apps").status() == 200);
-            assertThat(node("clients:" + clients).get("/eureka/apps").status()).isEqualTo(200);
+            node("clients:" + second).awaitStatus(200, "/eureka/apps");
+            node("clients:" + clients).get("/eureka/apps").expect(200);
             run("old-secret");
-            Eventually.until(
-                    () -> node("clients:" + clients).get("/eureka/apps").status() == 401);
-            assertThat(node("clients:" + second).get("/eureka/apps").status()).isEqualTo(200);
+            node("clients:" + clients).awaitStatus(401, "/eureka/apps");
+            node("clients:" + second).get("/eureka/apps").expect(200);
 
             run("renew");
             Path renewed = folder.resolve("secured/a/certificate.pem");

@@ -15,7 +15,7 @@ public interface ClusterNetwork extends AutoCloseable {
     String peer(String from, String to);
 
     /** The command in front of {@code java} that runs a node in its place on the network. */
-    List<String> launcher(String node);
+    default List<String> launcher(String node) { return List.of(); }
 
     /** Drops all packets from one node to the other: requests and answers. */
     void lose(String from, String to);

@@ -112,14 +112,12 @@ public final class ProcessCluster implements AutoCloseable {
      * Requests to a node have the operator's credentials, and {@link RollcallProcess#setup} has all else.
      */
     public ProcessCluster secured() {
-        SecuredSetup setup = SecuredSetup.create(
-                folder,
-                nodes.stream().map(node -> node.name() + "=" + node.address()).toList());
+        SecuredSetup setup = SecuredSetup.create(folder, this);
         nodes.forEach(node -> node.securedBy(setup, setup.operator()).without("peers", "cluster-secret-file"));
         return persistent();
     }
 
-    /** Starts all nodes at once, and waits until they reach each other and, as members, have a leader. */
+/** Starts all nodes at once, and waits until they reach each other and, as members, have a leader. */
     public ProcessCluster start() {
         try {
             nodes.forEach(RollcallProcess::start);

@@ -1,5 +1,6 @@
 package io.rollcall.server.process;
 
+import java.util.Objects;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import java.time.Duration;
@@ -28,11 +29,7 @@ public final class ProxyNetwork implements ClusterNetwork {
     }
 
     TcpProxy link(String from, String to) {
-        TcpProxy link = links.get(from + to);
-        if (link == null) {
-            throw new IllegalArgumentException("no link from " + from + " to " + to);
-        }
-        return link;
+        return Objects.requireNonNull(links.get(from + to), () -> "no link from " + from + " to " + to);
     }
 
     @Override
@@ -45,10 +42,6 @@ public final class ProxyNetwork implements ClusterNetwork {
         return "http://127.0.0.1:" + link(from, to).port();
     }
 
-    @Override
-    public List<String> launcher(String node) {
-        return List.of();
-    }
 
     @Override
     public void lose(String from, String to) {

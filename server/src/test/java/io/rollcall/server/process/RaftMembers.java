@@ -1,5 +1,7 @@
 package io.rollcall.server.process;
 
+import java.nio.file.Path;
+import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.Ports;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +49,16 @@ public final class RaftMembers {
         return name + "@127.0.0.1:" + ports.get(name);
     }
 
-    /** Returns the setting that lists all members for one of them. */
+    /** Returns the settings with which a member uses an identity, and trusts the certificates of a file. */
+public static String[] tls(TestIdentity identity, Path trusted) {
+return new String[] {
+"raft.tls-key-file=" + identity.key(),
+"raft.tls-certificates-file=" + identity.certificate(),
+"raft.tls-trusted-file=" + trusted
+};
+}
+
+/** Returns the setting that lists all members for one of them. */
     public String setting(String of) {
         return ports.keySet().stream()
                 .map(name -> links.isEmpty() || name.equals(of)

@@ -1,5 +1,6 @@
 package io.rollcall.server.process;
 
+import java.util.stream.Stream;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
@@ -36,7 +37,17 @@ public enum RollcallJar {
         return StartArchive.speedUp(program, jar, RollcallJar::exercise);
     }
 
-    /** Loads the classes of a node, with those of Raft. */
+    /** @param launcher the command in front of {@code java} */
+public TestProcess start(Path folder, List<String> launcher, List<String> javaOptions, List<String> words) {
+return TestProcess.java(folder, launcher, Stream.of(javaOptions, program(), words).flatMap(List::stream).toList());
+}
+
+/** Starts a command of this version in a folder, and returns at once. */
+public TestProcess start(Path folder, String... words) {
+return start(folder, List.of(), List.of(), List.of(words));
+}
+
+/** Loads the classes of a node, with those of Raft. */
     private static TestProcess exercise(List<String> program, Path folder) {
         int port = Ports.free();
         List<String> arguments = new ArrayList<>(program);

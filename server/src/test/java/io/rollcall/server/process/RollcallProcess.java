@@ -109,11 +109,9 @@ public final class RollcallProcess extends ServerProcess {
 
     @Override
     TestProcess launch() {
-        List<String> arguments = new ArrayList<>(javaOptions);
-        arguments.addAll(release.program());
-        arguments.add("serve");
-        settings.forEach((key, value) -> arguments.add("--" + key + "=" + value));
-        return TestProcess.java(folder, launcher, arguments);
+        List<String> words = new ArrayList<>(List.of("serve"));
+settings.forEach((key, value) -> words.add("--" + key + "=" + value));
+return release.start(folder, launcher, javaOptions, words);
     }
 
     @Override
@@ -148,9 +146,7 @@ public final class RollcallProcess extends ServerProcess {
 
     /** Runs a command of Rollcall, and returns its output. Fails if its exit status is not 0. */
     public static String run(String... words) {
-        List<String> command = new ArrayList<>(RollcallJar.CURRENT.program());
-        command.addAll(List.of(words));
-        TestProcess run = TestProcess.java(command);
+        TestProcess run = RollcallJar.CURRENT.start(Path.of("."), words);
         int status = run.awaitEnd(Eventually.PATIENCE);
         if (status != 0) {
             throw new IllegalStateException(

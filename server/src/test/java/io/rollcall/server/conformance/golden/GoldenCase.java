@@ -1,5 +1,10 @@
 package io.rollcall.server.conformance.golden;
 
+import io.rollcall.server.conformance.Registrations;
+import io.rollcall.server.conformance.RawHttp;
+import java.util.stream.Stream;
+import java.util.function.Consumer;
+import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.conformance.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +15,7 @@ import java.util.List;
  * @param setup steps on an empty server before the request
  * @param extent how much of the body is compared
  */
-record GoldenCase(String name, List<Step> setup, Extent extent) {
+record GoldenCase(String name, List<Consumer<RawHttp>> setup, Extent extent) {
 
     enum Extent {
         /** The answer contains exactly the recorded instances. */
@@ -21,16 +26,6 @@ record GoldenCase(String name, List<Step> setup, Extent extent) {
         FIELD_NAMES
     }
 
-    sealed interface Step {
-        /** The request of another recording. */
-        record Recorded(String name) implements Step {}
-
-        /** Registers the instances that a recorded answer contains. */
-        record InstancesOf(String name) implements Step {}
-
-        /** A request that was written for this test. */
-        record Made(Request request) implements Step {}
-    }
 
     GoldenCase {
         setup = List.copyOf(setup);
@@ -40,20 +35,17 @@ record GoldenCase(String name, List<Step> setup, Extent extent) {
         return new GoldenCase(name, List.of(), Extent.ALL);
     }
 
-    GoldenCase after(String... recordings) {
-        GoldenCase longer = this;
-        for (String recording : recordings) {
-            longer = longer.then(new Step.Recorded(recording));
-        }
-        return longer;
-    }
+    /** Adds the requests of other recordings to the set-up. */
+GoldenCase after(String... recordings) {
+return then(http -> Stream.of(recordings).map(Recording::load).forEach(other -> assertThat(other.replay(http).status()).as("setting up by %s", other.name()).isEqualTo(other.reply().status())));
+}
 
     GoldenCase after(Request request) {
-        return then(new Step.Made(request));
+        return then(http -> assertThat(http.send(request).status()).as("setting up: %s", request).isBetween(200, 204));
     }
 
-    GoldenCase withInstancesOf(String recording) {
-        return then(new Step.InstancesOf(recording));
+    /** Registers the instances that a recorded answer contains. */
+GoldenCase withInstancesOf(String recording) { return then(http -> new Registrations(http).bringAbout(Recording.load(recording).tree().instances()));
     }
 
     GoldenCase withItsInstances() {
@@ -64,8 +56,8 @@ record GoldenCase(String name, List<Step> setup, Extent extent) {
         return new GoldenCase(name, setup, other);
     }
 
-    private GoldenCase then(Step step) {
-        List<Step> longer = new ArrayList<>(setup);
+    private GoldenCase then(Consumer<RawHttp> step) {
+        List<Consumer<RawHttp>> longer = new ArrayList<>(setup);
         longer.add(step);
         return new GoldenCase(name, longer, extent);
     }

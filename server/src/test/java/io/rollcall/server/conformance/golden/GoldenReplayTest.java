@@ -1,8 +1,8 @@
 package io.rollcall.server.conformance.golden;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.conformance.EurekaUnderTest;
 import io.rollcall.server.conformance.JsonTree;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.Registrations;
@@ -10,7 +10,6 @@ import io.rollcall.server.conformance.Request;
 import io.rollcall.server.conformance.ServerUnderTest;
 import io.rollcall.server.conformance.Tree;
 import io.rollcall.server.conformance.golden.GoldenCase.Extent;
-import io.rollcall.server.conformance.golden.GoldenCase.Step;
 import io.rollcall.testkit.HttpAnswer;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -34,10 +33,9 @@ class GoldenReplayTest {
 
     @TestFactory
     List<DynamicTest> recorded_requests_get_the_recorded_answers() {
-        EurekaUnderTest server = ServerUnderTest.standard();
         List<DynamicTest> tests = new ArrayList<>();
         for (GoldenCase golden : GoldenCases.ALL) {
-            tests.add(DynamicTest.dynamicTest(golden.name(), () -> replay(golden, server)));
+            tests.add(DynamicTest.dynamicTest(golden.name(), () -> replay(golden)));
         }
         if (ServerUnderTest.deviates()) {
             tests.add(DynamicTest.dynamicTest("every deviation is used", () -> assertThat(used)
@@ -48,41 +46,21 @@ class GoldenReplayTest {
 
     @Test
     void a_delta_is_answered_403_if_deltas_are_disabled() {
-        EurekaUnderTest server = ServerUnderTest.withoutDelta();
-        try (RawHttp http = new RawHttp(server)) {
+        try (RawHttp http = new RawHttp(ServerUnderTest.withoutDelta())) {
             Recording recording = Recording.load("delta-403-disabled");
-            assertThat(recording.replay(http, server.base()).status())
+            assertThat(recording.replay(http).status())
                     .isEqualTo(recording.reply().status());
         }
     }
 
-    private void replay(GoldenCase golden, EurekaUnderTest server) {
-        try (RawHttp http = new RawHttp(server)) {
-            Registrations registrations = new Registrations(http);
-            registrations.clear();
-            for (Step step : golden.setup()) {
-                perform(step, http, server.base(), registrations);
-            }
-            Recording recording = Recording.load(golden.name());
-            HttpAnswer reply = recording.replay(http, server.base());
-            compare(golden, recording, reply, http);
-        }
-    }
-
-    private static void perform(Step step, RawHttp http, URI base, Registrations registrations) {
-        if (step instanceof Step.Recorded other) {
-            Recording recording = Recording.load(other.name());
-            assertThat(recording.replay(http, base).status())
-                    .as("setting up by %s", other.name())
-                    .isEqualTo(recording.reply().status());
-        } else if (step instanceof Step.InstancesOf other) {
-            registrations.bringAbout(Recording.load(other.name()).tree().instances());
-        } else if (step instanceof Step.Made made) {
-            assertThat(http.send(made.request()).status())
-                    .as("setting up: %s", made)
-                    .isBetween(200, 204);
-        }
-    }
+    private void replay(GoldenCase golden) {
+try (RawHttp http = new RawHttp(ServerUnderTest.standard())) {
+new Registrations(http).clear();
+golden.setup().forEach(step -> step.accept(http));
+Recording recording = Recording.load(golden.name());
+compare(golden, recording, recording.replay(http), http);
+}
+}
 
     private void compare(GoldenCase golden, Recording recording, HttpAnswer reply, RawHttp http) {
         HttpAnswer expected = recording.reply();
@@ -112,7 +90,7 @@ class GoldenReplayTest {
     }
 
     private void compareBodies(GoldenCase golden, Recording recording, HttpAnswer reply, RawHttp http) {
-        Tree body = Tree.of(reply);
+        Tree.Branch body = Tree.of(reply);
         String other = instead(golden, "body", "");
         Tree expected = other.isEmpty() ? recording.tree() : JsonTree.parse(other.getBytes(StandardCharsets.UTF_8));
         if (golden.extent() == Extent.FIELD_NAMES) {
@@ -121,7 +99,7 @@ class GoldenReplayTest {
         }
         Set<String> alsoVolatile = Set.of();
         if (golden.extent() == Extent.AT_LEAST) {
-            assertThat(body.asBranch().branch("applications").text("apps__hashcode"))
+            assertThat(body.branch("applications").text("apps__hashcode"))
                     .isEqualTo(hashOfFullList(http));
             body = only(body, expected);
             alsoVolatile = Set.of("versions__delta", "apps__hashcode");
@@ -153,37 +131,26 @@ class GoldenReplayTest {
     }
 
     private static String hashOfFullList(RawHttp http) {
-        Tree full = Tree.of(http.send(Request.get("apps", "application/json")));
-        return full.asBranch().branch("applications").text("apps__hashcode");
+        return Tree.of(http.send(Request.get("apps", "application/json"))).branch("applications").text("apps__hashcode");
     }
 
     /**
      * Removes the instances that the recording does not contain, because a delta also shows the changes of earlier
      * cases.
      */
-    private static Tree only(Tree delta, Tree expected) {
-        Set<Object> known = new java.util.HashSet<>();
-        expected.instances().forEach(instance -> known.add(Tree.keyOf(instance)));
-        Tree.Branch applications = delta.asBranch().branch("applications");
-        List<Tree> kept = new ArrayList<>();
-        for (Tree application : applications.items("application")) {
-            List<Tree> instances = application.asBranch().items("instance").stream()
-                    .filter(instance -> known.contains(Tree.keyOf(instance.asBranch())))
-                    .toList();
-            if (!instances.isEmpty()) {
-                kept.add(withList(application.asBranch(), "instance", instances));
-            }
-        }
-        TreeMap<String, Tree> document = new TreeMap<>();
-        document.put("applications", withList(applications, "application", kept));
-        return new Tree.Branch(document);
-    }
-
-    private static Tree.Branch withList(Tree.Branch branch, String name, List<Tree> items) {
-        TreeMap<String, Tree> fields = new TreeMap<>(branch.fields());
-        fields.put(name, new Tree.Items(items));
-        return new Tree.Branch(fields);
-    }
+    private static Tree.Branch only(Tree.Branch delta, Tree expected) {
+List<Map.Entry<String, String>> known = expected.instances().stream().map(Tree::keyOf).toList();
+Tree.Branch applications = delta.branch("applications");
+List<Tree> kept = new ArrayList<>();
+for (Tree.Branch application : applications.items("application")) {
+List<Tree> instances = new ArrayList<>(application.items("instance"));
+instances.removeIf(instance -> !known.contains(Tree.keyOf(instance.asBranch())));
+if (!instances.isEmpty()) {
+kept.add(application.with("instance", new Tree.Items(instances)));
+}
+}
+return delta.with("applications", applications.with("application", new Tree.Items(kept)));
+}
 
     private static List<String> fieldNames(Tree tree) {
         List<String> names = new ArrayList<>();

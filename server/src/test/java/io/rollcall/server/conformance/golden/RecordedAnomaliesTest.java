@@ -18,9 +18,8 @@ class RecordedAnomaliesTest {
     private final LocalNode node = LocalNode.inRealTime();
 
     private HttpAnswer replay(String name) {
-        URI base = URI.create(node.serviceUrl());
-        try (RawHttp http = new RawHttp(() -> base)) {
-            return Recording.load(name).replay(http, base);
+        try (RawHttp http = new RawHttp(URI.create(node.serviceUrl()))) {
+            return Recording.load(name).replay(http);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.golden;
 
+import java.util.Arrays;
 import io.rollcall.server.conformance.JsonTree;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.Tree;
@@ -23,22 +24,16 @@ record Recording(String name, String requestHead, byte[] requestBody, HttpAnswer
     static Recording load(String name) {
         byte[] request = Objects.requireNonNull(file(name, "request.http"), name);
         byte[] response = Objects.requireNonNull(file(name, "response.http"), name);
-        byte[] plainBody = file(name, "response.body.txt");
-        String head = new String(request, 0, headLength(request), StandardCharsets.ISO_8859_1);
-        HttpAnswer recorded = reply(response);
-        if (plainBody != null) {
-            // Stored uncompressed, because two implementations may compress to different bytes.
-            recorded = new HttpAnswer(recorded.head(), plainBody, Duration.ZERO);
-        }
-        return new Recording(name, head, tail(request), recorded);
+        // Stored uncompressed, because two implementations may compress to different bytes.
+byte[] body = Objects.requireNonNullElse(file(name, "response.body.txt"), tail(response));
+return new Recording(name, head(request), tail(request), new HttpAnswer(head(response), body, Duration.ZERO));
     }
 
     /** Sends the recorded bytes. Adapts only the Host header and the context path. */
-    HttpAnswer replay(RawHttp http, URI base) {
-        String context = base.getRawPath();
+    HttpAnswer replay(RawHttp http) {
         String head = requestHead
-                .replaceFirst(" /eureka/", " " + context)
-                .replaceFirst("(?i)\r\nhost: [^\r]*", "\r\nHost: " + base.getRawAuthority());
+                .replaceFirst(" /eureka/", " " + http.base().getRawPath())
+                .replaceFirst("(?i)\r\nhost: [^\r]*", "\r\nHost: " + http.base().getRawAuthority());
         byte[] body = requestBody;
         if (head.toLowerCase(Locale.ROOT).contains("transfer-encoding: chunked")) {
             body = asOneChunk(requestBody);
@@ -47,7 +42,7 @@ record Recording(String name, String requestHead, byte[] requestBody, HttpAnswer
     }
 
     /** The recorded body as a tree. */
-    Tree tree() {
+    Tree.Branch tree() {
         return reply.header("content-type").startsWith("application/xml")
                 ? XmlTree.parse(reply.body())
                 : JsonTree.parse(reply.body());
@@ -61,10 +56,7 @@ record Recording(String name, String requestHead, byte[] requestBody, HttpAnswer
         return framed.toByteArray();
     }
 
-    private static HttpAnswer reply(byte[] response) {
-        String head = new String(response, 0, headLength(response), StandardCharsets.ISO_8859_1);
-        return new HttpAnswer(head, tail(response), Duration.ZERO);
-    }
+    private static String head(byte[] message) { return new String(message, 0, headLength(message), StandardCharsets.ISO_8859_1); }
 
     private static int headLength(byte[] message) {
         int end = new String(message, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n");
@@ -75,10 +67,7 @@ record Recording(String name, String requestHead, byte[] requestBody, HttpAnswer
     }
 
     private static byte[] tail(byte[] message) {
-        int from = headLength(message);
-        byte[] body = new byte[message.length - from];
-        System.arraycopy(message, from, body, 0, body.length);
-        return body;
+        return Arrays.copyOfRange(message, headLength(message), message.length);
     }
 
     private static byte @Nullable [] file(String name, String file) {

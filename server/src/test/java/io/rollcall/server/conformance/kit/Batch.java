@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.kit;
 
+import io.rollcall.testkit.JsonText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.tomakehurst.wiremock.http.HttpHeaders;
@@ -11,17 +12,11 @@ import java.util.List;
 
 /** A batch that the kit received, whatever its answer was. */
 record Batch(JsonNode body, List<Item> items, String path, HttpHeaders headers) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     static Batch of(Request request) {
-        try {
-            JsonNode body = JSON.readTree(request.getBody());
-            List<Item> items = new ArrayList<>();
-            body.path("replicationList").forEach(item -> items.add(new Item(item)));
-            return new Batch(body, List.copyOf(items), request.getUrl(), request.getHeaders());
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        JsonNode body = JsonText.read(request.getBody());
+List<Item> items = body.path("replicationList").valueStream().map(Item::new).toList();
+return new Batch(body, items, request.getUrl(), request.getHeaders());
     }
 
     /** The first value of a header, or an empty text. */

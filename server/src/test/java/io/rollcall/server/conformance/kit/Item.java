@@ -1,12 +1,13 @@
 package io.rollcall.server.conformance.kit;
 
+import io.rollcall.testkit.JsonText;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** An item of a batch, sent by the kit or received from the target. */
 record Item(JsonNode json) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The action of an item, with its name in the protocol. */
     enum Action {
@@ -54,7 +55,7 @@ record Item(JsonNode json) {
     }
 
     private static ObjectNode about(Action action, Sample sample) {
-        return JSON.createObjectNode()
+        return JsonNodeFactory.instance.objectNode()
                 .put("appName", Sample.APP)
                 .put("id", sample.id())
                 .put("action", action.wireName);
@@ -70,9 +71,9 @@ record Item(JsonNode json) {
     }
 
     /** Returns a copy whose instance has a field added or replaced. */
-    Item withInInstance(String field, JsonNode value) {
+    Item withInInstance(String field, Object value) {
         ObjectNode copy = json.deepCopy();
-        ((ObjectNode) copy.get("instanceInfo")).set(field, value);
+        ((ObjectNode) copy.get("instanceInfo")).set(field, JsonText.read(JsonText.write(value)));
         return new Item(copy);
     }
 
@@ -86,9 +87,7 @@ record Item(JsonNode json) {
         throw new AssertionError("no known action: " + json);
     }
 
-    String id() {
-        return json.path("id").asText();
-    }
+    String id() { return json.path("id").asText(); }
 
     boolean isAbout(Sample sample) {
         return id().equals(sample.id());

@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.kit;
 
+import io.rollcall.testkit.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how the target reacts to the old server's answer to one item. */
 @ConformanceKit(value = "5. What an answer to one item brings about", sending = true)
 class ItemAnswersTest extends KitFixture {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Renews the instance, lets the peer answer 409 with {@code entity}, and waits until the target has processed that
@@ -121,10 +121,10 @@ class ItemAnswersTest extends KitFixture {
 
     @ParameterizedTest(name = "`{0}`")
     @ValueSource(strings = {"{}", "{\"instanceId\":7}", "{\"port\":\"none\",\"lastDirtyTimestamp\":\"soon\"}"})
-    void at_409_with_an_invalid_instance_the_local_copy_stays(String entity) throws Exception {
+    void at_409_with_an_invalid_instance_the_local_copy_stays(String entity) {
         registeredOnBothSides(shop);
 
-        renewedWithConflict((ObjectNode) JSON.readTree(entity));
+        renewedWithConflict((ObjectNode) JsonText.read(entity));
 
         assertThat(target.note(shop)).isEqualTo("first");
         target.renew(shop);

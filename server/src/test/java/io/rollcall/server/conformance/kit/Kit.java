@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Kit implements AutoCloseable {
     private static final Duration FIRST_BATCH = Duration.ofSeconds(10);
 
-    private final OldPeer peer;
-    private final RegistryUnderTest target;
-    private final @Nullable LocalNode own;
-    private final KitTable table;
+    final OldPeer peer;
+final RegistryUnderTest target;
+final KitTable table;
+private final @Nullable LocalNode own;
     private @Nullable Boolean sends;
 
     Kit() {
@@ -43,17 +43,6 @@ final class Kit implements AutoCloseable {
         table = new KitTable(System.getProperty("kit.name", own != null ? "Rollcall" : url));
     }
 
-    OldPeer peer() {
-        return peer;
-    }
-
-    RegistryUnderTest target() {
-        return target;
-    }
-
-    KitTable table() {
-        return table;
-    }
 
     /**
      * Returns why the tests of sent batches cannot run: the kit did not receive a registration made at the target.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestWatcher;
 
-/** Injects the target and the peer into the tests of the kit, and adds the result of each test to the table. */
+/** Injects the kit into its tests, and adds the result of each test to the table. */
 final class KitExtension implements ParameterResolver, BeforeEachCallback, TestWatcher {
 
     private static Kit kit(ExtensionContext context) {
@@ -25,14 +25,12 @@ final class KitExtension implements ParameterResolver, BeforeEachCallback, TestW
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        Class<?> type = parameter.getParameter().getType();
-        return type == RegistryUnderTest.class || type == OldPeer.class;
+        return parameter.getParameter().getType() == Kit.class;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        Kit kit = kit(context);
-        return parameter.getParameter().getType() == OldPeer.class ? kit.peer() : kit.target();
+        return kit(context);
     }
 
     @Override
@@ -42,7 +40,7 @@ final class KitExtension implements ParameterResolver, BeforeEachCallback, TestW
             Optional<String> why = kit.whyNotSending();
             assumeTrue(why.isEmpty(), why.orElse(""));
         }
-        kit.peer().startsAnew();
+        kit.peer.startsAnew();
     }
 
     @Override
@@ -65,7 +63,7 @@ final class KitExtension implements ParameterResolver, BeforeEachCallback, TestW
         boolean one = context.getDisplayName().endsWith(")");
         EurekaDiffers differs = context.getRequiredTestMethod().getAnnotation(EurekaDiffers.class);
         kit(context)
-                .table()
+                .table
                 .add(
                         section(context).value(),
                         one ? sentence : sentence + ": " + context.getDisplayName(),

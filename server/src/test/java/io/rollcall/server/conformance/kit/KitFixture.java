@@ -9,9 +9,7 @@ abstract class KitFixture {
     final Sample shop = Sample.up();
 
     @BeforeEach
-    void connect(RegistryUnderTest registry, OldPeer oldPeer) {
-        target = registry;
-        peer = oldPeer;
+    void connect(Kit kit) { target = kit.target; peer = kit.peer;
     }
 
     void registeredOnBothSides(Sample sample) {

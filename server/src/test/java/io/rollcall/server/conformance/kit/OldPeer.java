@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.kit;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -39,7 +40,6 @@ final class OldPeer implements AutoCloseable {
     /** Longer than the timeout of any sender. */
     private static final int TOO_LONG_MILLIS = 8_000;
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final int port;
     private final @Nullable VirtualTime time;
@@ -245,7 +245,7 @@ final class OldPeer implements AutoCloseable {
         }
 
         private ResponseDefinition results(Batch batch) {
-            ObjectNode body = JSON.createObjectNode();
+            ObjectNode body = JsonNodeFactory.instance.objectNode();
             ArrayNode results = body.putArray("responseList");
             for (Item item : batch.items()) {
                 ItemAnswer planned = nextAnswers.remove(item.action() + item.id());

@@ -28,7 +28,7 @@ class PeerOutcomesTest extends KitFixture {
 
     @Test
     void at_503_the_batch_is_sent_again_until_it_is_taken() {
-        assertSentAgain(aResponse().withStatus(503), 2);
+        assertSentAgain(aResponse().withStatus(503));
     }
 
     @Test
@@ -45,7 +45,7 @@ class PeerOutcomesTest extends KitFixture {
             value = Fault.class,
             names = {"CONNECTION_RESET_BY_PEER", "EMPTY_RESPONSE"})
     void when_the_connection_breaks_the_batch_is_sent_again(Fault fault) {
-        assertSentAgain(aResponse().withFault(fault), 2);
+        assertSentAgain(aResponse().withFault(fault));
     }
 
     @Test
@@ -140,11 +140,11 @@ class PeerOutcomesTest extends KitFixture {
         peer.awaitHeld(shop);
     }
 
-    /** Lets the peer answer these many attempts in this way, and then accept the batch. */
-    private void assertSentAgain(ResponseDefinitionBuilder answer, int attempts) {
+    /** Lets the peer answer two attempts in this way, and then accept the batch. */
+    private void assertSentAgain(ResponseDefinitionBuilder answer) {
         peer.answersBatchesWith(answer);
         target.register(shop);
-        peer.awaitAttempts(shop, attempts);
+        peer.awaitAttempts(shop, 2);
         peer.recovers();
         peer.awaitHeld(shop);
     }

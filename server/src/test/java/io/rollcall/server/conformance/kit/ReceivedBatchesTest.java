@@ -1,5 +1,6 @@
 package io.rollcall.server.conformance.kit;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,7 +47,7 @@ class ReceivedBatchesTest extends KitFixture {
     @Test
     void a_registration_brings_the_override_that_it_carries() {
         Item overridden = Item.register(shop.status("OUT_OF_SERVICE"))
-                .withInInstance("overriddenStatus", JsonNodeFactory.instance.textNode("OUT_OF_SERVICE"));
+                .withInInstance("overriddenStatus", "OUT_OF_SERVICE");
 
         target.batch(overridden).assertCodes(200);
 
@@ -56,7 +57,7 @@ class ReceivedBatchesTest extends KitFixture {
 
     @Test
     void a_registration_that_is_refused_is_answered_200_all_the_same() {
-        Item withoutHost = Item.register(shop).withInInstance("hostName", JsonNodeFactory.instance.textNode(""));
+        Item withoutHost = Item.register(shop).withInInstance("hostName", "");
 
         target.batch(withoutHost).assertCodes(200);
 
@@ -253,7 +254,7 @@ class ReceivedBatchesTest extends KitFixture {
 
     @Test
     void an_unknown_value_in_an_instance_is_passed_over() {
-        Item item = Item.register(shop).withInInstance("colour", JsonNodeFactory.instance.textNode("blue"));
+        Item item = Item.register(shop).withInInstance("colour", "blue");
 
         target.batch(item).assertCodes(200);
 
@@ -265,8 +266,8 @@ class ReceivedBatchesTest extends KitFixture {
     void an_unknown_object_in_an_instance_is_passed_over() {
         Sample other = Sample.up();
         Item item = Item.register(shop)
-                .withInInstance("colours", JsonNodeFactory.instance.objectNode().put("main", "blue"))
-                .withInInstance("vipAddress", JsonNodeFactory.instance.textNode("later"));
+                .withInInstance("colours", Map.of("main", "blue"))
+                .withInInstance("vipAddress", "later");
 
         target.batch(item, Item.register(other)).assertCodes(200, 200);
 

@@ -29,9 +29,7 @@ final class RegistryUnderTest {
 
         /** The results of its items, in order. */
         List<JsonNode> results() {
-            List<JsonNode> results = new ArrayList<>();
-            answer.expect(200).json().path("responseList").forEach(results::add);
-            return results;
+            return answer.expect(200).json().path("responseList").valueStream().toList();
         }
 
         /** Checks the status codes of its items, in order. */

@@ -17,11 +17,6 @@ class SentBatchesTest extends KitFixture {
     private static final Set<String> ITEM_FIELDS =
             Set.of("appName", "id", "lastDirtyTimestamp", "overriddenStatus", "status", "instanceInfo", "action");
 
-    private static List<String> fields(Iterator<String> names) {
-        List<String> fields = new ArrayList<>();
-        names.forEachRemaining(fields::add);
-        return fields;
-    }
 
     // ---- the request -------------------------------------------------------------------------------
 
@@ -59,9 +54,8 @@ class SentBatchesTest extends KitFixture {
         peer.awaitGone(shop);
 
         assertThat(peer.batches()).allSatisfy(batch -> {
-            assertThat(fields(batch.body().fieldNames())).containsExactly("replicationList");
-            assertThat(batch.items()).allSatisfy(item -> assertThat(ITEM_FIELDS)
-                    .containsAll(fields(item.json().fieldNames())));
+            assertThat(batch.body().fieldNames()).toIterable().containsExactly("replicationList");
+            assertThat(batch.items()).allSatisfy(item -> assertThat(item.json().fieldNames()).toIterable().isSubsetOf(ITEM_FIELDS));
         });
     }
 

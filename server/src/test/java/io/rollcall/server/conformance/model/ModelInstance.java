@@ -61,10 +61,6 @@ final class ModelInstance {
         return seen;
     }
 
-    @Nullable
-    String vip(String field) {
-        return fields.get(field);
-    }
 
     static boolean isStatus(String name) {
         return name.matches("UP|DOWN|STARTING|OUT_OF_SERVICE|UNKNOWN");

@@ -41,16 +41,15 @@ final class ModelViews {
         recentlyChanged.add(instance);
         List<String> stale = new ArrayList<>(List.of("apps", "delta", "app " + instance.app));
         // The key is the whole comma-separated list, so a query for one element of a longer list stays stale.
-        stale.add("vip " + instance.vip("vipAddress"));
-        stale.add("svip " + instance.vip("secureVipAddress"));
+        stale.add("vip " + instance.fields.get("vipAddress"));
+        stale.add("svip " + instance.fields.get("secureVipAddress"));
         cache.keySet().removeIf(key -> stale.contains(key.substring(0, key.indexOf('|'))));
     }
 
     /** All current instances. */
     List<ModelInstance> all() {
         return registry.values().stream()
-                .map(instances -> instances.values())
-                .flatMap(Collection::stream)
+                .flatMap(instances -> instances.values().stream())
                 .toList();
     }
 
@@ -75,7 +74,7 @@ final class ModelViews {
         return cached(
                 kind + " " + name + "|" + format,
                 () -> view(all().stream()
-                        .filter(instance -> hasElement(instance.vip(field), name))
+                        .filter(instance -> hasElement(instance.fields.get(field), name))
                         .toList()));
     }
 

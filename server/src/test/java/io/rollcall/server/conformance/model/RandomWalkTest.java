@@ -2,7 +2,6 @@ package io.rollcall.server.conformance.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.conformance.EurekaUnderTest;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.ServerUnderTest;
 import org.junit.jupiter.api.Tag;
@@ -33,10 +32,9 @@ class RandomWalkTest {
 
     /** Fails at the first difference between the server and the model. */
     private static Deviations walk(long firstSeed, long lastSeed) {
-        EurekaUnderTest server = ServerUnderTest.standard();
         Deviations deviations = ServerUnderTest.deviates() ? Deviations.all() : Deviations.none();
         String run = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        try (RawHttp http = new RawHttp(server)) {
+        try (RawHttp http = new RawHttp(ServerUnderTest.standard())) {
             for (long seed = firstSeed; seed <= lastSeed; seed++) {
                 new Walk(seed, run, http, deviations).run();
             }

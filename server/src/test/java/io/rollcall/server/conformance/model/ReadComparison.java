@@ -67,16 +67,16 @@ final class ReadComparison {
     private Tree applications(String path, String format, @Nullable View expected, String version) {
         boolean compact = format.endsWith("compact");
         Request request = Request.get(path, format.replace(" compact", ""));
-        Tree tree = read(compact ? request.with(COMPACT) : request);
-        Tree.Branch applications = tree.asBranch().branch("applications");
+        Tree.Branch tree = read(compact ? request.with(COMPACT) : request);
+        Tree.Branch applications = tree.branch("applications");
         String what = path + " " + format;
         if (expected != null) {
             check(what + " hash", expected.hash(), applications.text("apps__hashcode"));
             compare(what, expected, tree, compact);
         }
         check(what + " version", version, applications.text("versions__delta"));
-        for (Tree application : applications.items("application")) {
-            checkApplication(what, application.asBranch());
+        for (Tree.Branch application : applications.items("application")) {
+            checkApplication(what, application);
         }
         return tree;
     }
@@ -85,23 +85,23 @@ final class ReadComparison {
         HttpAnswer reply = http.send(Request.get("apps/" + app, format));
         check("status of apps/" + app + " " + format, expected == null ? 404 : 200, reply.status());
         if (expected != null && reply.status() == 200) {
-            Tree tree = Tree.of(reply);
+            Tree.Branch tree = Tree.of(reply);
             compare("apps/" + app + " " + format, expected, tree, false);
-            checkApplication("apps/" + app, tree.asBranch().branch("application"));
+            checkApplication("apps/" + app, tree.branch("application"));
         }
     }
 
     private void checkApplication(String what, Tree.Branch application) {
-        for (Tree instance : application.items("instance")) {
+        for (Tree.Branch instance : application.items("instance")) {
             check(
                     what + " place of an instance",
                     application.text("name"),
-                    instance.asBranch().text("app"));
+                    instance.text("app"));
         }
     }
 
     private Tree delta(String format, @Nullable View expected) {
-        Tree tree = read(Request.get("apps/delta", format));
+        Tree.Branch tree = read(Request.get("apps/delta", format));
         String what = "delta " + format;
         if (expected == null) {
             return tree;
@@ -109,7 +109,7 @@ final class ReadComparison {
         check(
                 what + " hash",
                 expected.hash(),
-                tree.asBranch().branch("applications").text("apps__hashcode"));
+                tree.branch("applications").text("apps__hashcode"));
         SortedMap<String, SortedMap<String, String>> actual = Seen.allOf(tree);
         expected.instances()
                 .forEach((key, seen) -> differences.addAll(
@@ -165,10 +165,10 @@ final class ReadComparison {
     }
 
     private static SortedMap<String, String> only(HttpAnswer reply) {
-        return Seen.of(Tree.of(reply).asBranch().branch("instance"));
+        return Seen.of(Tree.of(reply).branch("instance"));
     }
 
-    private Tree read(Request request) {
+    private Tree.Branch read(Request request) {
         HttpAnswer reply = http.send(request);
         check("status of " + request, 200, reply.status());
         return Tree.of(reply);

@@ -155,13 +155,12 @@ final class ReferenceModel {
         ModelInstance instance = find(operation.app(), operation.id());
         String override = operation.override();
         boolean badOverride = override != null && !ModelInstance.isStatus(override);
-        boolean refused = isBad(operation.dirty()) && deviations.on(BAD_QUERY_REFUSED);
         if (instance == null) {
-            return refused ? Expected.status(404, 400) : Expected.status(404);
+            return unchanged(404, isBad(operation.dirty()));
         }
         String status = chain(instance, instance, operation.way().replicated());
         if (status.equals(UNKNOWN)) {
-            return refused ? Expected.status(404, 400) : Expected.status(404);
+            return unchanged(404, isBad(operation.dirty()));
         }
         if (isBad(operation.dirty()) && deviations.apply(BAD_QUERY_REFUSED)) {
             return Expected.status(400);
@@ -171,7 +170,12 @@ final class ReferenceModel {
         return compareDirty(operation, instance, badOverride);
     }
 
-    private Expected compareDirty(Operation.Heartbeat operation, ModelInstance instance, boolean badOverride) {
+    /** The answer to a write without an effect. The server may notice a bad query first. */
+private Expected unchanged(int status, boolean badQuery) {
+return badQuery && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(status, 400) : Expected.status(status);
+}
+
+private Expected compareDirty(Operation.Heartbeat operation, ModelInstance instance, boolean badOverride) {
         String sent = operation.dirty();
         if (sent == null) {
             return Expected.status(200);
@@ -213,9 +217,7 @@ final class ReferenceModel {
         boolean badDirty = isBad(operation.dirty());
         boolean badValue = value == null || !ModelInstance.isStatus(value);
         if (instance == null) {
-            return (badValue || badDirty) && deviations.on(BAD_QUERY_REFUSED)
-                    ? Expected.status(404, 400)
-                    : Expected.status(404);
+            return unchanged(404, badValue || badDirty);
         }
         if (value == null || badValue) {
             // In a batch, the item is answered 500.
@@ -223,7 +225,7 @@ final class ReferenceModel {
             return Expected.status(refused ? 400 : 500);
         }
         if (instance.status.equals(value)) {
-            return badDirty && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(200, 400) : Expected.status(200);
+            return unchanged(200, badDirty);
         }
         if (badDirty && deviations.apply(BAD_QUERY_REFUSED)) {
             return Expected.status(400);
@@ -245,15 +247,13 @@ final class ReferenceModel {
             return Expected.status(500);
         }
         if (instance == null) {
-            return (badValue || badDirty) && deviations.on(BAD_QUERY_REFUSED)
-                    ? Expected.status(404, 400)
-                    : Expected.status(404);
+            return unchanged(404, badValue || badDirty);
         }
         if (badValue) {
             return Expected.status(deviations.apply(BAD_QUERY_REFUSED) ? 400 : 500);
         }
         if (overrideOf(instance) == null) {
-            return badDirty && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(200, 400) : Expected.status(200);
+            return unchanged(200, badDirty);
         }
         if (badDirty && deviations.apply(BAD_QUERY_REFUSED)) {
             return Expected.status(400);

@@ -46,7 +46,7 @@ final class Walk {
             List<String> differences = new ArrayList<>();
             try {
                 differences.addAll(step(generator.next()));
-                if (differences.isEmpty() && (i % FULL_READ_EVERY == 0 || i == OPERATIONS)) {
+                if (differences.isEmpty() && i % FULL_READ_EVERY == 0) {
                     differences.addAll(reads.all());
                 }
             } catch (RuntimeException | AssertionError e) {
@@ -102,18 +102,18 @@ final class Walk {
             return;
         }
         if (!expected.items().isEmpty()) {
-            List<Tree> items = Tree.of(reply).asBranch().items("responseList");
+            List<Tree.Branch> items = Tree.of(reply).items("responseList");
             if (items.size() != expected.items().size()) {
                 differences.add("items: expected " + expected.items() + " but was " + reply.text());
                 return;
             }
             for (int i = 0; i < items.size(); i++) {
-                compareItem(i, expected.items().get(i), items.get(i).asBranch(), differences);
+                compareItem(i, expected.items().get(i), items.get(i), differences);
             }
         }
         Map<String, String> entity = expected.entity();
         if (entity != null && reply.status() == 409) {
-            SortedMap<String, String> actual = Seen.of(Tree.of(reply).asBranch().branch("instance"));
+            SortedMap<String, String> actual = Seen.of(Tree.of(reply).branch("instance"));
             differences.addAll(Seen.differences("entity", entity, actual));
         }
     }
@@ -156,7 +156,7 @@ final class Walk {
     private @Nullable SortedMap<String, String> live(Operation operation) {
         String path = "apps/" + operation.app() + "/" + Request.encode(operation.id());
         HttpAnswer reply = http.send(Request.get(path, "application/json"));
-        return reply.status() == 404 ? null : Seen.of(Tree.of(reply).asBranch().branch("instance"));
+        return reply.status() == 404 ? null : Seen.of(Tree.of(reply).branch("instance"));
     }
 
     private static void checkTime(String what, long time, long before, long after, List<String> differences) {

@@ -109,7 +109,7 @@ public final class Traffic implements AutoCloseable {
     /** Registers clients that are spread over the servers and renew every second. Waits until all servers list them. */
     public static Traffic of(int count, Duration lease, List<? extends ShowsInstances> servers) {
         Traffic traffic = new Traffic().add(count, unique(lease), Duration.ofSeconds(1), servers, servers.size());
-        servers.forEach(traffic::awaitListed);
+        servers.forEach(server -> server.awaitListed(traffic.ids()));
         return traffic;
     }
 
@@ -120,12 +120,6 @@ public final class Traffic implements AutoCloseable {
         return traffic;
     }
 
-    /** Waits until a server lists all clients. */
-    public void awaitListed(ShowsInstances server) {
-        Eventually.asserted(() -> assertThat(server.instances().orElse(Set.of()))
-                .as("at %s", server)
-                .containsAll(ids()));
-    }
 
     /** Returns instances whose ids no other test uses. */
     public static IntFunction<FleetInstance> unique(Duration lease) {

@@ -14,11 +14,9 @@ import javax.net.ssl.SSLContext;
 
 /** Netflix's own client with its Jersey 3 transport. Its intervals are one second instead of 30. */
 public final class NetflixClient implements AutoCloseable {
-    private final ApplicationInfoManager self;
     private final DiscoveryClient client;
 
-    private NetflixClient(ApplicationInfoManager self, DiscoveryClient client) {
-        this.self = self;
+    private NetflixClient(DiscoveryClient client) {
         this.client = client;
     }
 
@@ -35,7 +33,6 @@ public final class NetflixClient implements AutoCloseable {
         Jersey3DiscoveryClientOptionalArgs options = new Jersey3DiscoveryClientOptionalArgs();
         tls.ifPresent(options::setSSLContext);
         return new NetflixClient(
-                self,
                 new DiscoveryClient(
                         self, new EverySecond(serviceUrl), Jersey3TransportClientFactories.getInstance(), options));
     }
@@ -44,9 +41,6 @@ public final class NetflixClient implements AutoCloseable {
         return client;
     }
 
-    ApplicationInfoManager self() {
-        return self;
-    }
 
     /** Returns the status of an instance in this client's list; {@code "absent"} if it has none. */
     public String statusOf(String app, String instanceId) {

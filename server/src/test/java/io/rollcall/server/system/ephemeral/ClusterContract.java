@@ -98,7 +98,7 @@ abstract class ClusterContract {
         List<RollcallProcess> others = List.of(cluster.b, cluster.c);
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
                 Traffic stranded = Traffic.of(1, LEASE, List.of(cluster.a))) {
-            others.forEach(stranded::awaitListed);
+            others.forEach(node -> node.awaitListed(stranded.ids()));
             Set<String> all = clients.ids();
             try (Watch watch = new Watch(others, all);
                     Watch lost = new Watch(others, stranded.ids())) {

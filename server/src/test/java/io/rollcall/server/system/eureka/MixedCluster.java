@@ -94,9 +94,7 @@ final class MixedCluster implements AutoCloseable {
     /** Waits until a member shows all these instances. From then on it counts as ready. */
     static void awaitComplete(ServerProcess member, Set<String> ids) {
         member.awaitListening();
-        Eventually.asserted(() -> assertThat(member.instances().orElse(Set.of()))
-                .as("at %s", member)
-                .containsAll(ids));
+        member.awaitListed(ids);
         member.awaitReady();
     }
 

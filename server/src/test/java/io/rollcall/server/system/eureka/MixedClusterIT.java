@@ -150,7 +150,7 @@ class MixedClusterIT {
         try (Traffic clients = new Traffic()) {
             cluster.all.forEach(
                     member -> clients.add(5, Traffic.unique(LEASE), Duration.ofSeconds(1), List.of(member), 1));
-            cluster.all.forEach(clients::awaitListed);
+            cluster.all.forEach(member -> member.awaitListed(clients.ids()));
             try (Watch watch = new Watch(cluster.all, clients.ids())) {
                 clients.renewFor(UNTIL_EVICTION);
 

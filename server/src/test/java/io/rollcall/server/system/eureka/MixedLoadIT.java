@@ -42,7 +42,7 @@ class MixedLoadIT {
             cluster.start();
             compareHeartbeats(cluster);
             clients.add(CLIENTS, MixedLoadIT::instance, BEAT, cluster.all, cluster.all.size());
-            cluster.all.forEach(clients::awaitListed);
+            cluster.all.forEach(member -> member.awaitListed(clients.ids()));
             try (Watch watch = new Watch(cluster.all, clients.ids(), Duration.ofSeconds(1))) {
                 try (BackgroundTasks changes = new BackgroundTasks(1)) {
                     changes.every(BETWEEN_CHANGES, Duration.ZERO, () -> change(cluster, clients));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds and installs the real Nacos clients. Their processes write only into a folder of the test. */
+/** Finds the real Nacos clients. Their processes write only into a folder of the test. */
 final class NacosPrograms {
     static final Path SOURCES = Path.of("src", "test", "resources", "nacos").toAbsolutePath();
 
@@ -52,15 +52,4 @@ final class NacosPrograms {
                 "-Dlogback.configurationFile=" + SOURCES.resolveSibling("interop-logback.xml"));
     }
 
-    /** Installs the Node.js client from its lock file, and returns the program that steers it. */
-    static Path installNodeClient(Path folder) throws IOException {
-        Needs.program("npm", "apt-get install npm");
-        for (String file : List.of("package.json", "package-lock.json", "driver.js")) {
-            Files.copy(SOURCES.resolve(file), folder.resolve(file));
-        }
-        TestProcess.run(
-                Eventually.PATIENCE,
-                List.of("npm", "ci", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--no-fund"));
-        return folder.resolve("driver.js");
-    }
 }

@@ -1,5 +1,7 @@
 package io.rollcall.server.system.nacos;
 
+import io.rollcall.testkit.JsonText;
+import io.rollcall.server.process.NpmPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,7 +21,6 @@ import java.util.concurrent.atomic.AtomicReference;
 final class RealNacosClient implements AutoCloseable {
     static final String NODE_JS = "Node.js";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ANSWER = "answer ";
 
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
@@ -36,7 +37,7 @@ final class RealNacosClient implements AutoCloseable {
         this.group = group;
         List<String> command = new ArrayList<>();
         if (version.equals(NODE_JS)) {
-            command.addAll(List.of("node", NacosPrograms.installNodeClient(home).toString()));
+            command.addAll(List.of("node", NpmPackage.install(NacosPrograms.SOURCES.resolve("driver.js"), home).toString()));
         } else {
             command.addAll(TestProcess.JAVA);
             command.addAll(NacosPrograms.javaOptions(home));
@@ -71,7 +72,7 @@ final class RealNacosClient implements AutoCloseable {
         AtomicReference<JsonNode> result = new AtomicReference<>();
         Eventually.asserted(() -> {
             process.say(command.replace('\'', '"'));
-            JsonNode answer = JSON.readTree(answers.take());
+            JsonNode answer = JsonText.read(answers.take());
             assertThat(answer.has("result")).as("%s: %s", command, answer).isTrue();
             result.set(answer.path("result"));
         });

@@ -1,5 +1,6 @@
 package io.rollcall.server.system.persistent;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallProcess;
@@ -38,14 +39,14 @@ class PersistentAloneIT {
         node = new RollcallProcess("name=alone", "data-dir=" + data);
     }
 
-    private List<String> engineThreads() {
+    private List<String> engineThreads() throws IOException {
         return ProcessPorts.threads(node.process().pid()).stream()
                 .filter(name -> name.toLowerCase(Locale.ROOT).matches(".*(raft|grpc|alone@|alone-).*"))
                 .toList();
     }
 
     @Test
-    void the_first_persistent_entry_starts_the_raft_engine() {
+    void the_first_persistent_entry_starts_the_raft_engine() throws IOException {
         Needs.that(ProcessPorts.areKnown(), "they read /proc. Run them on Linux");
         node.started();
         FleetInstance ephemeral = FleetInstance.of("eph", Duration.ofSeconds(90));

@@ -63,8 +63,8 @@ class PersistentClusterIT {
             cluster.without(last).forEach(RollcallProcess::kill);
 
             for (int i = 0; i < 3; i++) {
-                assertRefused(new LedgerEntry("lost", i).put(last));
-                assertRefused(new LedgerEntry("at-a", 1).readConsistently(last));
+                LedgerEntry.assertRefused(new LedgerEntry("lost", i).put(last));
+                LedgerEntry.assertRefused(new LedgerEntry("at-a", 1).readConsistently(last));
                 assertThat(LedgerEntry.shown(last)).isEqualTo(before);
                 assertThat(last.isReady()).isTrue();
             }
@@ -74,11 +74,6 @@ class PersistentClusterIT {
         }
     }
 
-    private static void assertRefused(HttpAnswer answer) {
-        answer.expect(503);
-        assertThat(answer.header("Retry-After")).isNotEmpty();
-        assertThat(answer.detail()).isNotBlank();
-    }
 
     @Test
     void acknowledged_entries_survive_a_kill_of_the_leader_and_then_of_all_nodes() {

@@ -1,5 +1,6 @@
 package io.rollcall.server.system.persistent;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ProcessCluster;
@@ -32,9 +33,8 @@ class PersistentDiskIT {
     Path folder = Path.of(".");
 
     @Test
-    void on_a_nearly_full_disk_only_persistent_writes_are_refused() {
-        Path data = folder.resolve("data");
-        try (SmallDisk disk = new SmallDisk(data, 96);
+    void on_a_nearly_full_disk_only_persistent_writes_are_refused() throws IOException {
+        try (SmallDisk disk = new SmallDisk(folder.resolve("data"), 96);
                 ProcessCluster cluster = new ProcessCluster(folder)
                         .persistent()
                         .with("raft.least-disk-mib=24", "raft.snapshot-entries=100")
@@ -66,9 +66,8 @@ class PersistentDiskIT {
     }
 
     @Test
-    void after_a_full_disk_is_cleared_writes_succeed_again() {
-        Path data = folder.resolve("data");
-        try (SmallDisk disk = new SmallDisk(data, 96);
+    void after_a_full_disk_is_cleared_writes_succeed_again() throws IOException {
+        try (SmallDisk disk = new SmallDisk(folder.resolve("data"), 96);
                 ProcessCluster cluster = new ProcessCluster(folder)
                         .persistent()
                         .with("raft.least-disk-mib=0")
@@ -105,7 +104,7 @@ class PersistentDiskIT {
     }
 
     @Test
-    void a_member_with_a_read_only_directory_runs_and_reports_the_reason() {
+    void a_member_with_a_read_only_directory_runs_and_reports_the_reason() throws IOException {
         Path own = folder.resolve("data").resolve("c");
         try (SmallDisk disk = new SmallDisk(own, 64);
                 ProcessCluster cluster = new ProcessCluster(folder)
@@ -125,18 +124,13 @@ class PersistentDiskIT {
                         .contains("cannot write to the data directory", "Read-only file system");
                 assertThat(c.status("GET", "/eureka/apps", "")).isEqualTo(200);
             });
-            HttpAnswer refused = new LedgerEntry("more", 1).put(c);
-            assertThat(refused.status()).as(refused::toString).isEqualTo(503);
+            HttpAnswer refused = new LedgerEntry("more", 1).put(c).expect(503);
             assertThat(refused.detail()).contains("cannot write to the data directory", "Read-only file system");
             assertThat(LedgerEntry.shown(c)).as("the entries can be read").isEqualTo(before);
-            FleetInstance ephemeral = FleetInstance.of("eph", Duration.ofSeconds(90));
-            assertThat(ephemeral.register(c)).isEqualTo(204);
-            assertThat(ephemeral.renew(c)).isEqualTo(200);
-            assertThat(c.shows("eph")).isTrue();
+            FleetInstance.assertServedAt(c);
             new LedgerEntry("more", 2).awaitPut(a);
             // The node is not ready: the other nodes have entries that it lacks.
-            HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE);
-            ready.expect(503);
+            HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE).expect(503);
             assertThat(ready.detail()).contains("cannot write to the data directory", "Read-only file system");
 
             disk.remount("rw");
@@ -149,7 +143,7 @@ class PersistentDiskIT {
     }
 
     @Test
-    void a_single_node_with_a_read_only_directory_still_serves_ephemeral_instances() {
+    void a_single_node_with_a_read_only_directory_still_serves_ephemeral_instances() throws IOException {
         try (SmallDisk disk = new SmallDisk(folder.resolve("data"), 64);
                 RollcallProcess node =
                         new RollcallProcess("data-dir=" + folder.resolve("data"), "raft.least-disk-mib=8")) {
@@ -157,9 +151,7 @@ class PersistentDiskIT {
             node.started();
             FleetInstance ephemeral = FleetInstance.of("eph", Duration.ofSeconds(90));
             assertThat(ephemeral.register(node)).isEqualTo(204);
-            HttpAnswer refused = FIRST.put(node);
-            assertThat(refused.status()).as(refused::toString).isEqualTo(503);
-            assertThat(refused.detail()).contains("Read-only file system");
+            assertThat(FIRST.put(node).expect(503).detail()).contains("Read-only file system");
             assertThat(node.raft().path("why").asText()).contains("Read-only file system");
             assertThat(ephemeral.renew(node)).isEqualTo(200);
             assertThat(node.shows("eph")).isTrue();

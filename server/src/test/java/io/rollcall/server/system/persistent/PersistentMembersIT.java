@@ -1,5 +1,7 @@
 package io.rollcall.server.system.persistent;
 
+import org.springframework.util.FileSystemUtils;
+import io.rollcall.server.process.RaftMembers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ClusterNetwork;
@@ -42,29 +44,11 @@ class PersistentMembersIT {
         return node.raft().path("state").asText();
     }
 
-    private static Set<String> members(RollcallProcess node) {
-        Set<String> names = new TreeSet<>();
-        node.raft()
-                .path("members")
-                .forEach(member -> names.add(member.path("name").asText()));
-        return names;
-    }
 
     private static void awaitMembers(List<RollcallProcess> nodes, String... names) {
-        Eventually.asserted(() -> {
-            for (RollcallProcess node : nodes) {
-                assertThat(members(node)).as("members, by " + node).containsExactlyInAnyOrder(names);
-            }
-        });
+        Eventually.asserted(() -> nodes.forEach(node -> assertThat(node.raft().path("members")).as("members, by " + node).extracting(member -> member.path("name").asText()).containsExactlyInAnyOrder(names)));
     }
 
-    private static void deleteAll(Path root) throws IOException {
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
-    }
 
     @Test
     void a_member_can_be_replaced_and_one_that_lost_its_data_recovers_while_clients_write() throws IOException {
@@ -109,7 +93,7 @@ class PersistentMembersIT {
                 b.started();
 
                 assertThat(d.stop()).isZero();
-                deleteAll(folder.resolve("data/d"));
+                assertThat(FileSystemUtils.deleteRecursively(folder.resolve("data/d"))).isTrue();
                 writers.awaitMore(30);
                 d.start();
 
@@ -166,7 +150,7 @@ class PersistentMembersIT {
         TestIdentity ours = TestIdentity.create(folder, "ours");
         TestIdentity strange = TestIdentity.create(folder, "strange");
         try (ProcessCluster cluster =
-                new ProcessCluster(folder).persistent().with(tls(ours)).start()) {
+                new ProcessCluster(folder).persistent().with(RaftMembers.tls(ours, ours.certificate())).start()) {
             RollcallProcess victim = cluster.c;
             cluster.nodes.forEach(node -> new LedgerEntry("by-" + node, 1).awaitPut(node));
             Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
@@ -174,7 +158,7 @@ class PersistentMembersIT {
 
             // An impostor has the address and name of a member and the name of the cluster, but another key or no
             // certificate at all.
-            for (String[] shown : List.of(tls(strange), new String[0])) {
+            for (String[] shown : List.of(RaftMembers.tls(strange, strange.certificate()), new String[0])) {
                 try (RollcallProcess stranger = new RollcallProcess(
                                 "name=c",
                                 "sync.timeout=2s",
@@ -197,17 +181,9 @@ class PersistentMembersIT {
             new LedgerEntry("by-c", 2).awaitPut(victim);
             Map<String, LedgerEntry> after = LedgerEntry.awaitEqual(cluster.nodes);
             assertThat(after.keySet()).isEqualTo(before.keySet());
-            assertThat(new ArrayList<>(after.values()))
+            assertThat(after.values())
                     .contains(new LedgerEntry("by-a", 2), new LedgerEntry("by-c", 2));
         }
     }
 
-    /** The settings with which a node uses this identity and trusts only this certificate. */
-    private static String[] tls(TestIdentity identity) {
-        return new String[] {
-            "raft.tls-key-file=" + identity.key(),
-            "raft.tls-certificates-file=" + identity.certificate(),
-            "raft.tls-trusted-file=" + identity.certificate()
-        };
-    }
 }

@@ -170,13 +170,8 @@ class PersistentTroubleIT {
                 writers.awaitNext();
                 Map<String, LedgerEntry> seen = LedgerEntry.shown(cutOff);
                 LedgerEntry entry = new LedgerEntry("at-the-minority", 1);
-                HttpAnswer write = entry.put(cutOff);
-                HttpAnswer read = entry.readConsistently(cutOff);
-                for (HttpAnswer refused : List.of(write, read)) {
-                    assertThat(refused.status()).as(refused::toString).isEqualTo(503);
-                    assertThat(refused.header("Retry-After")).isNotEmpty();
-                    assertThat(refused.detail()).isNotBlank();
-                }
+                LedgerEntry.assertRefused(entry.put(cutOff));
+LedgerEntry.assertRefused(entry.readConsistently(cutOff));
                 assertThat(seen).isNotEmpty();
                 assertThat(LedgerEntry.shown(cutOff)).isEqualTo(seen);
                 assertThat(cutOff.isReady()).isTrue();
@@ -217,8 +212,7 @@ class PersistentTroubleIT {
             Duration without = usualRenewal(traffic);
 
             assertThat(writers.acknowledged()).isEqualTo(acknowledged);
-            assertThat(writers.refused()).isNotEmpty();
-            assertThat(writers.refused()).allSatisfy(refused -> {
+            assertThat(writers.refused()).isNotEmpty().allSatisfy(refused -> {
                 assertThat(refused.header("Retry-After")).isNotEmpty();
                 assertThat(refused.detail()).isNotBlank();
             });
@@ -246,9 +240,7 @@ class PersistentTroubleIT {
 
             assertThat(node.raft().path("leader").isNull()).isTrue();
             assertThat(LedgerEntry.shown(node)).as(cluster::output).isEqualTo(before);
-            assertThat(FleetInstance.of("eph", Duration.ofSeconds(90)).register(node))
-                    .isEqualTo(204);
-            assertThat(node.shows("eph")).isTrue();
+            FleetInstance.assertServedAt(node);
         }
     }
 
@@ -268,9 +260,7 @@ class PersistentTroubleIT {
                 try (Watch watch = Watch.ofEveryList(List.of(node), before.keySet())) {
                     node.awaitReady();
                     assertThat(LedgerEntry.shown(node)).as(cluster::output).isEqualTo(before);
-                    assertThat(FleetInstance.of("eph", Duration.ofSeconds(90)).register(node))
-                            .isEqualTo(204);
-                    assertThat(node.shows("eph")).isTrue();
+                    FleetInstance.assertServedAt(node);
                     LedgerEntry entry = new LedgerEntry("lost", 1);
                     entry.put(node).expect(503);
                     Eventually.pass(Duration.ofSeconds(1));

@@ -22,14 +22,14 @@ final class ProcessPorts {
     }
 
     /** The ports on which a process listens, on any address. */
-    static Set<Integer> listening(long pid) {
+    static Set<Integer> listening(long pid) throws IOException {
         Path process = PROC.resolve(String.valueOf(pid));
         Set<String> sockets = new HashSet<>();
         for (Path descriptor : list(process.resolve("fd"))) {
             try {
                 sockets.add(Files.readSymbolicLink(descriptor).toString());
             } catch (IOException closed) {
-                sockets.remove(descriptor.toString());
+                // The process has closed the file meanwhile.
             }
         }
         Set<Integer> ports = new TreeSet<>();
@@ -47,17 +47,15 @@ final class ProcessPorts {
     }
 
     /** The names of a process's threads. Linux truncates them to 15 characters. */
-    static List<String> threads(long pid) {
+    static List<String> threads(long pid) throws IOException {
         return list(PROC.resolve(String.valueOf(pid)).resolve("task")).stream()
                 .flatMap(task -> lines(task.resolve("comm")).stream())
                 .toList();
     }
 
-    private static List<Path> list(Path directory) {
+    private static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
         }
     }
 

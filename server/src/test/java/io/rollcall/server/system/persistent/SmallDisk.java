@@ -14,14 +14,12 @@ import java.util.List;
 final class SmallDisk implements AutoCloseable {
     private final Path mounted;
 
-    SmallDisk(Path mounted, int mebibytes) {
+    SmallDisk(Path mounted, int mebibytes) throws IOException {
         Needs.root("mount a disk");
         this.mounted = mounted;
         try {
             Files.createDirectories(mounted);
             run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mounted.toString());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
         } catch (IllegalStateException refused) {
             Needs.that(false, "this system does not let root mount a disk: " + refused.getMessage());
         }
@@ -36,7 +34,7 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Fills the disk until only {@code leftBytes} are free. */
-    void fill(long leftBytes) {
+    void fill(long leftBytes) throws IOException {
         byte[] block = new byte[65_536];
         try (OutputStream out = Files.newOutputStream(filler())) {
             while (mounted.toFile().getUsableSpace() > leftBytes) {
@@ -45,18 +43,13 @@ final class SmallDisk implements AutoCloseable {
             }
         } catch (IOException full) {
             if (leftBytes > 0) {
-                throw new UncheckedIOException(full);
+                throw full;
             }
         }
     }
 
     /** Deletes the filler, so that there is free space again. */
-    void clear() {
-        try {
-            Files.deleteIfExists(filler());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+    void clear() throws IOException { Files.deleteIfExists(filler());
     }
 
     /** Makes the disk read-only or writable. This fails while a process has a file open for writing. */

@@ -1,5 +1,6 @@
 package io.rollcall.server.system.proxies;
 
+import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallProcess;
@@ -25,9 +26,15 @@ import org.junit.jupiter.api.io.TempDir;
 class DocumentedProxiesIT {
 
     private final int dnsPort = Ports.free();
+
+    @AutoClose
     private final RollcallProcess node =
             new RollcallProcess("dns.port=" + dnsPort, "consul.enabled=true", "proxies.restart-grace=0s");
+
+    @AutoClose
     private final Backend one = new Backend("one");
+
+    @AutoClose
     private final Backend two = new Backend("two");
     private ProxyPrograms programs = new ProxyPrograms(Path.of("."));
 
@@ -53,12 +60,6 @@ class DocumentedProxiesIT {
         }
     }
 
-    @AfterAll
-    void stopNode() {
-        node.close();
-        one.close();
-        two.close();
-    }
 
     private void assertFollows(RunningProxy proxy) {
         proxy.awaitRoutesTo("one");

@@ -40,9 +40,7 @@ class ProxyProtocolsJarIT {
 
     @Test
     void the_dig_command_that_the_demo_prints_works() {
-        List<String> arguments = new ArrayList<>(RollcallJar.CURRENT.program());
-        arguments.addAll(List.of("demo", "--port", "0"));
-        try (TestProcess demo = TestProcess.javaIn(folder, arguments)) {
+        try (TestProcess demo = RollcallJar.CURRENT.start(folder, "demo", "--port", "0")) {
             String command = demo.awaitLine(Pattern.compile("dig .*"), Eventually.PATIENCE)
                     .group();
 

@@ -23,7 +23,11 @@ class NamespacesUpgradeIT {
         return node.post(prefix + "/eureka/apps/ORDERS?ephemeral=" + ephemeral, InstanceBody.up("ORDERS", id));
     }
 
-    private static void awaitListed(ProcessCluster cluster, String prefix, String... ids) {
+    private static void awaitRegistered(RollcallProcess node, String prefix, String id, boolean ephemeral) {
+Eventually.asserted(() -> register(node, prefix, id, ephemeral).expect(204));
+}
+
+private static void awaitListed(ProcessCluster cluster, String prefix, String... ids) {
         Eventually.asserted(() -> cluster.nodes.forEach(
                 node -> assertThat(node.json(prefix + "/eureka/apps").findValuesAsText("instanceId"))
                         .as("at %s", node)
@@ -35,8 +39,7 @@ class NamespacesUpgradeIT {
         try (ProcessCluster cluster = new ProcessCluster(folder).persistent()) {
             cluster.c.of(RollcallJar.PREVIOUS);
             cluster.start();
-            Eventually.asserted(
-                    () -> register(cluster.a, "", "public-entry", false).expect(204));
+            awaitRegistered(cluster.a, "", "public-entry", false);
             for (boolean ephemeral : new boolean[] {true, false}) {
                 Eventually.asserted(() ->
                         register(cluster.a, "/ns/dev", "refused", ephemeral).expectProblem(503, "upgrade the node c"));
@@ -44,10 +47,8 @@ class NamespacesUpgradeIT {
             awaitListed(cluster, "", "public-entry");
 
             cluster.c.of(RollcallJar.CURRENT).restart();
-            Eventually.asserted(
-                    () -> register(cluster.a, "/ns/dev", "dev-lease", true).expect(204));
-            Eventually.asserted(
-                    () -> register(cluster.b, "/ns/dev", "dev-entry", false).expect(204));
+            awaitRegistered(cluster.a, "/ns/dev", "dev-lease", true);
+            awaitRegistered(cluster.b, "/ns/dev", "dev-entry", false);
             awaitListed(cluster, "/ns/dev", "dev-lease", "dev-entry");
             awaitListed(cluster, "", "public-entry");
             Eventually.asserted(() -> assertThat(cluster.c
@@ -64,8 +65,7 @@ class NamespacesUpgradeIT {
             awaitListed(cluster, "/ns/dev", "dev-lease");
             cluster.nodes.forEach(node -> assertThat(node.stop()).isZero());
             cluster.of(RollcallJar.PREVIOUS).start();
-            Eventually.asserted(
-                    () -> register(cluster.a, "", "later-entry", false).expect(204));
+            awaitRegistered(cluster.a, "", "later-entry", false);
             awaitListed(cluster, "", "public-entry", "later-entry");
         }
     }

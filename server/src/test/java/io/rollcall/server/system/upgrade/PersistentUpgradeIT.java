@@ -1,5 +1,6 @@
 package io.rollcall.server.system.upgrade;
 
+import io.rollcall.server.process.RaftMembers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -44,12 +45,7 @@ class PersistentUpgradeIT {
     /** One certificate for all members, which all have the host 127.0.0.1. */
     private String[] certificates() {
         TestAuthority authority = TestAuthority.create(folder, "authority");
-        TestIdentity member = authority.issue("member");
-        return new String[] {
-            "raft.tls-key-file=" + member.key(),
-            "raft.tls-certificates-file=" + member.certificate(),
-            "raft.tls-trusted-file=" + authority.certificate()
-        };
+        return RaftMembers.tls(authority.issue("member"), authority.certificate());
     }
 
     /** Restarts a node with another release and changes the leader, while clients write. No write may be lost. */

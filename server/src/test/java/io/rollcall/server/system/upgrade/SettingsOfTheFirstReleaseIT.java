@@ -26,15 +26,10 @@ class SettingsOfTheFirstReleaseIT {
     @TempDir
     Path folder = Path.of(".");
 
-    private static void awaitStatus(int status, RollcallProcess node, String method, String path) {
-        String body = method.equals("PUT") ? ENTRY.json() : "";
-        Eventually.until(
-                method + " " + path + " is answered " + status, () -> node.status(method, path, body) == status);
-    }
-
-    private static void awaitShown(RollcallProcess node) {
-        awaitStatus(200, node, "GET", ENTRY.path());
-    }
+    private static void awaitWrite(int status, RollcallProcess node, String method, String path) {
+String body = method.equals("PUT") ? ENTRY.json() : "";
+Eventually.until(status + " for " + method + " " + path, () -> node.status(method, path, body) == status);
+}
 
     @Test
     void a_node_keeps_its_name_its_group_and_its_data() throws IOException {
@@ -43,11 +38,11 @@ class SettingsOfTheFirstReleaseIT {
                 folder.resolve("rollcall.yaml"), "name: 0123\nraft.cluster: 007\ndata-dir: " + data + "\n");
         try (RollcallProcess earlier =
                 new RollcallProcess("config=" + file).of(RollcallJar.FIRST).started()) {
-            awaitStatus(200, earlier, "PUT", ENTRY.path() + "?ephemeral=false");
+            awaitWrite(200, earlier, "PUT", ENTRY.path() + "?ephemeral=false");
         }
 
         try (RollcallProcess node = new RollcallProcess("config=" + file).started()) {
-            awaitShown(node);
+            node.awaitStatus(200, ENTRY.path());
 
             assertThat(node.output())
                     .contains("write this line into the file: name: \"83\"")
@@ -59,7 +54,7 @@ class SettingsOfTheFirstReleaseIT {
 
         Files.writeString(file, "name: \"83\"\nraft.cluster: \"7\"\ndata-dir: " + data + "\n");
         try (RollcallProcess node = new RollcallProcess("config=" + file).started()) {
-            awaitShown(node);
+            node.awaitStatus(200, ENTRY.path());
 
             assertThat(node.output()).doesNotContain("first release");
         }
@@ -75,14 +70,14 @@ class SettingsOfTheFirstReleaseIT {
             cluster.with("peers=" + one.url() + "," + two.url(), "cluster-secret-file=" + secret)
                     .start();
 
-            awaitStatus(204, one, "PUT", ENTRY.path());
-            awaitShown(two);
-            awaitStatus(204, two, "DELETE", ENTRY.path());
-            awaitStatus(404, one, "GET", ENTRY.path());
+            awaitWrite(204, one, "PUT", ENTRY.path());
+            two.awaitStatus(200, ENTRY.path());
+            awaitWrite(204, two, "DELETE", ENTRY.path());
+            one.awaitStatus(404, ENTRY.path());
 
             one.of(RollcallJar.CURRENT).restart();
-            awaitStatus(204, one, "PUT", ENTRY.path());
-            awaitShown(two);
+            awaitWrite(204, one, "PUT", ENTRY.path());
+            two.awaitStatus(200, ENTRY.path());
         }
     }
 }

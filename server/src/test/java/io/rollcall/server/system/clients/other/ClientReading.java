@@ -48,7 +48,7 @@ final class ClientReading {
     static void xml(HttpAnswer answer, String root) {
         answer.expect(200);
         assertThat(answer.mediaType()).isEqualTo("application/xml");
-        Tree.Branch document = Tree.of(answer).asBranch();
+        Tree.Branch document = Tree.of(answer);
         assertThat(document.fields()).containsOnlyKeys(root);
         if (root.equals("applications")) {
             assertThat(document.branch(root).text("versions__delta")).matches("-?\\d+");
@@ -71,9 +71,9 @@ final class ClientReading {
 
     /** Returns the instance with that id from a JSON list of applications; fails if it is missing. */
     static JsonNode instance(JsonNode answer, String app, String id) {
-        return StreamSupport.stream(answer.at("/applications/application").spliterator(), false)
+        return answer.at("/applications/application").valueStream()
                 .filter(a -> a.path("name").asText().equals(app))
-                .flatMap(a -> StreamSupport.stream(a.path("instance").spliterator(), false))
+                .flatMap(a -> a.path("instance").valueStream())
                 .filter(i -> i.path("instanceId").asText().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(app + "/" + id + " is not in " + answer));

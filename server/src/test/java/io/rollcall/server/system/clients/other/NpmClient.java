@@ -1,5 +1,7 @@
 package io.rollcall.server.system.clients.other;
 
+import io.rollcall.testkit.JsonText;
+import io.rollcall.server.process.NpmPackage;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -23,39 +25,18 @@ import org.awaitility.Awaitility;
  * package from its lock file below {@code target}.
  */
 final class NpmClient implements AutoCloseable {
-    private static final Path SOURCES = Path.of("src", "test", "resources", "npm");
     private static final Path INSTALLED = Path.of("target", "npm");
 
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<JsonNode> told = new CopyOnWriteArrayList<>();
     private final TestProcess process;
 
     private NpmClient(ProcessBuilder program) {
-        process = TestProcess.start(program, this::read);
+        process = TestProcess.start(program, line -> told.add(JsonText.read(line)));
     }
 
     /** Installs the package. Skips the tests if there is no Node.js. */
-    static void install() {
-        try {
-            Files.createDirectories(INSTALLED);
-            for (String file : List.of("package.json", "package-lock.json", "client.js")) {
-                Files.copy(SOURCES.resolve(file), INSTALLED.resolve(file), StandardCopyOption.REPLACE_EXISTING);
-            }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-        Needs.program("npm", "apt-get install npm");
-        TestProcess npm = run("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund");
-        if (npm.awaitEnd(Duration.ofMinutes(3)) != 0) {
-            throw new IllegalStateException("npm ci failed; does this machine reach npm?\n" + npm.output());
-        }
-    }
-
-    private static TestProcess run(String... command) {
-        return TestProcess.start(
-                new ProcessBuilder(command).directory(INSTALLED.toFile()).redirectErrorStream(true), line -> {});
-    }
+    static void install() throws IOException { NpmPackage.install(Path.of("src", "test", "resources", "npm", "client.js"), INSTALLED); }
 
     /**
      * Starts an application and waits until its client has registered and read the registry.
@@ -73,13 +54,6 @@ final class NpmClient implements AutoCloseable {
         return client;
     }
 
-    private void read(String line) {
-        try {
-            told.add(JSON.readTree(line));
-        } catch (JsonProcessingException broken) {
-            throw new IllegalStateException(line, broken);
-        }
-    }
 
     /** Returns how often the client has reported an event. */
     long told(String what) {
@@ -89,7 +63,7 @@ final class NpmClient implements AutoCloseable {
     }
 
     void awaitTold(String what, long times) {
-        Awaitility.await(what + " in " + told).atMost(Eventually.PATIENCE).until(() -> told(what) >= times);
+        Eventually.until(what + " in " + told, () -> told(what) >= times);
     }
 
     /** Returns the ids of the instances that the client would call for an application. */
@@ -110,9 +84,7 @@ final class NpmClient implements AutoCloseable {
                 .filter(line -> line.path("what").asText().equals(what))
                 .reduce((first, last) -> last)
                 .orElseThrow();
-        List<String> ids = new ArrayList<>();
-        answer.path("ids").forEach(id -> ids.add(id.asText()));
-        return ids;
+        return answer.path("ids").valueStream().map(JsonNode::asText).toList();
     }
 
     /** Stops the application regularly and returns its exit status. */

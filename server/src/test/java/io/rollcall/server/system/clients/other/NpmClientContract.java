@@ -1,5 +1,6 @@
 package io.rollcall.server.system.clients.other;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ServerProcess;
@@ -31,7 +32,7 @@ abstract class NpmClientContract {
     }
 
     @BeforeAll
-    static void install() {
+    static void install() throws IOException {
         NpmClient.install();
     }
 

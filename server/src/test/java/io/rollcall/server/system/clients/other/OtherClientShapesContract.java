@@ -164,14 +164,13 @@ abstract class OtherClientShapesContract extends ClientContract {
         wire.send("POST", "apps/GO", body, xml).expect(204);
         HttpAnswer own = wire.get("apps/GO/go-1", xml);
         ClientReading.xml(own, "instance");
-        Tree.Branch instance = Tree.of(own).asBranch().branch("instance");
+        Tree.Branch instance = Tree.of(own).branch("instance");
         assertThat(instance.branch("port").text("$")).isEqualTo("6060");
         assertThat(instance.text("status")).isEqualTo("UP");
 
         wire.put("apps/GO/go-1").expect(200);
         wire.put("apps/GO/go-1/metadata?color=blue").expect(200);
         assertThat(Tree.of(wire.get("apps/GO/go-1", xml))
-                        .asBranch()
                         .branch("instance")
                         .branch("metadata")
                         .text("color"))
@@ -221,7 +220,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     }
 
     private String deltaVersion() {
-        return Tree.of(wire.get("apps/delta")).asBranch().branch("applications").text("versions__delta");
+        return Tree.of(wire.get("apps/delta")).branch("applications").text("versions__delta");
     }
 
     private static String[] with(String[] headers, String name, String value) {

@@ -49,9 +49,7 @@ class PersistentSpringClientIT {
                     server.eureka(),
                     "SILENT",
                     InstanceBody.up("SILENT", "silent-1").with("leaseInfo", Map.of("durationInSecs", 6)));
-            Eventually.until(
-                    "the end of an ephemeral instance",
-                    () -> server.eureka().get("apps/SILENT/silent-1").status() == 404);
+            server.awaitStatus(404, "/eureka/apps/SILENT/silent-1");
             server.eureka().get(PATH).expect(200);
             assertThat(reader.statusOf("KEPT", "kept-1")).isEqualTo("UP");
 

@@ -63,9 +63,7 @@ class SecuredSpringIT {
 
                 Files.copy(next, access, StandardCopyOption.REPLACE_EXISTING);
 
-                Eventually.until(
-                        "its registration",
-                        () -> node.eureka().get("apps/EARLY/early-1").status() == 200);
+                node.awaitStatus(200, "/eureka/apps/EARLY/early-1");
                 Eventually.until(
                         "its list", () -> client.statusOf("EARLY", "early-1").equals("UP"));
             }
