@@ -1,5 +1,9 @@
 package io.rollcall.server.process;
 
+import java.time.Duration;
+import io.rollcall.server.process.traffic.FleetInstance;
+import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.server.process.traffic.ShowsInstances;
 import java.util.stream.Stream;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
@@ -47,16 +51,19 @@ public TestProcess start(Path folder, String... words) {
 return start(folder, List.of(), List.of(), List.of(words));
 }
 
-/** Loads the classes of a node, with those of Raft. */
-    private static TestProcess exercise(List<String> program, Path folder) {
-        int port = Ports.free();
-        List<String> arguments = new ArrayList<>(program);
-        arguments.addAll(List.of("serve", "--port=" + port));
-        TestProcess node = TestProcess.javaIn(folder, arguments);
-        String body = InstanceBody.up("DB", "db-1").json();
-        Eventually.until("a persistent write", () -> HttpTarget.at(port)
-                .trySend("POST", "/eureka/apps/DB?ephemeral=false", body, Eventually.PATIENCE)
-                .isGood());
-        return node;
-    }
+/** Loads the classes of a member of a cluster, whose only peer is itself. */
+private static TestProcess exercise(List<String> program, Path folder) {
+int port = Ports.free();
+ShowsInstances self = ShowsInstances.at("http://127.0.0.1:" + port);
+List<String> arguments = new ArrayList<>(program);
+arguments.addAll(List.of("serve", "--name=a", "--port=" + port, "--peers=" + self.url()));
+arguments.add("--cluster-secret-file=" + RollcallProcess.secretFile(folder));
+arguments.add("--raft.members=a@127.0.0.1:" + Ports.free());
+TestProcess node = TestProcess.javaIn(folder, arguments);
+Eventually.until("a ready node", self::isReady);
+new LedgerEntry("entry", 1).awaitPut(self);
+FleetInstance.of("instance", Duration.ofMinutes(1)).register(self);
+List.of("/eureka/apps", "/api/v1/cluster", "/api/v1/raft").forEach(self::read);
+return node;
+}
 }
