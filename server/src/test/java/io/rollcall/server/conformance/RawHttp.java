@@ -19,9 +19,13 @@ public final class RawHttp implements AutoCloseable {
     private @Nullable HttpConnection connection;
 
     /** @param base the service URL, which ends with a slash */
-public RawHttp(URI base) { this.base = base; }
+    public RawHttp(URI base) {
+        this.base = base;
+    }
 
-public URI base() { return base; }
+    public URI base() {
+        return base;
+    }
 
     public HttpAnswer send(Request request) {
         StringBuilder head = new StringBuilder(256);

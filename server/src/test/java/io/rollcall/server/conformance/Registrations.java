@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Sets up the state of a server with client requests only. */
 public final class Registrations {
@@ -64,7 +63,6 @@ public final class Registrations {
     private void expect(int status, Request request) {
         assertThat(http.send(request).status()).as("setting up: %s", request).isEqualTo(status);
     }
-
 
     private static String pathOf(Tree.Branch instance) {
         Map.Entry<String, String> key = Tree.keyOf(instance);

@@ -4,7 +4,6 @@ import io.rollcall.server.node.LocalNode;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the service URL of the server under test. Apart from {@code RecordedAnomaliesTest}, no other class of this
@@ -35,7 +34,11 @@ public final class ServerUnderTest {
     }
 
     private static synchronized URI named(String property, String... settings) {
-String url = System.getProperty(property, "");
-return URI.create(url.isBlank() ? STARTED.computeIfAbsent(property, unused -> LocalNode.inRealTime(settings).serviceUrl()) : url);
-}
+        String url = System.getProperty(property, "");
+        return URI.create(
+                url.isBlank()
+                        ? STARTED.computeIfAbsent(property, unused -> LocalNode.inRealTime(settings)
+                                .serviceUrl())
+                        : url);
+    }
 }

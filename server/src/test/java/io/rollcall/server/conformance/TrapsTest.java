@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -167,8 +166,7 @@ class TrapsTest {
     @Test
     void trap_08_xml_of_a_single_instance_shows_the_true_status() {
         register("i1", "OUT_OF_SERVICE", DIRTY);
-        String status =
-                read("apps/ORDERS/i1", XML).branch("instance").text("status");
+        String status = read("apps/ORDERS/i1", XML).branch("instance").text("status");
         assertThat(status).isEqualTo(ServerUnderTest.deviates() ? "OUT_OF_SERVICE" : "DOWN");
     }
 
@@ -216,7 +214,10 @@ class TrapsTest {
         List<Tree.Branch> changed = read("apps/delta", JSON).instances().stream()
                 .filter(instance -> instance.text("app").equals("ORDERS"))
                 .toList();
-        assertThat(changed).filteredOn(instance -> instance.text("instanceId").matches("i[123]")).extracting(instance -> instance.text("instanceId") + instance.text("actionType")).containsExactlyInAnyOrder("i1ADDED", "i2MODIFIED", "i3DELETED");
+        assertThat(changed)
+                .filteredOn(instance -> instance.text("instanceId").matches("i[123]"))
+                .extracting(instance -> instance.text("instanceId") + instance.text("actionType"))
+                .containsExactlyInAnyOrder("i1ADDED", "i2MODIFIED", "i3DELETED");
         assertThat(changed)
                 .allSatisfy(instance -> assertThat(instance.text("hostName")).endsWith(".example"));
     }

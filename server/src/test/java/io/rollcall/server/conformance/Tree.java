@@ -59,16 +59,18 @@ public sealed interface Tree {
         }
 
         /** A list of objects, empty when it is absent. */
-public List<Branch> items(String name) {
-return fields.get(name) instanceof Items list ? list.items().stream().map(Tree::asBranch).toList() : List.of();
-}
+        public List<Branch> items(String name) {
+            return fields.get(name) instanceof Items list
+                    ? list.items().stream().map(Tree::asBranch).toList()
+                    : List.of();
+        }
 
-/** Returns a copy with a field added or replaced. */
-public Branch with(String name, Tree value) {
-SortedMap<String, Tree> changed = new TreeMap<>(fields);
-changed.put(name, value);
-return new Branch(changed);
-}
+        /** Returns a copy with a field added or replaced. */
+        public Branch with(String name, Tree value) {
+            SortedMap<String, Tree> changed = new TreeMap<>(fields);
+            changed.put(name, value);
+            return new Branch(changed);
+        }
 
         @Override
         public String toString() {

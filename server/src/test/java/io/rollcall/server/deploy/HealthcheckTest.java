@@ -1,17 +1,15 @@
 package io.rollcall.server.deploy;
 
-import io.rollcall.testkit.Eventually;
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,11 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The health check of the container image finds the port of the node wherever it was set. */
 class HealthcheckTest {
     @AutoClose
-private static final LocalNode NODE = LocalNode.inRealTime();
+    private static final LocalNode NODE = LocalNode.inRealTime();
 
     @TempDir
     Path folder = Path.of(".");
-
 
     private int check(String config, Map<String, String> environment) throws Exception {
         Path file = Files.writeString(folder.resolve("rollcall.yaml"), config);

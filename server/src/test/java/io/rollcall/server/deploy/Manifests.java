@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** The Kubernetes manifests of the release archive, and the commands with which the guide installs them. */
 final class Manifests {
@@ -62,7 +61,6 @@ final class Manifests {
     JsonNode container() {
         return pod().path("containers").get(0);
     }
-
 
     /** The hosts with which the guide calls {@code rollcall init}, by the name of the node. */
     static Map<String, List<String>> plannedNodes() throws IOException {

@@ -42,7 +42,10 @@ class ManifestsTest {
 
     @Test
     void the_variables_are_settings_with_allowed_values() {
-        Map<String, String> variables = manifests.container().path("env").valueStream()
+        Map<String, String> variables = manifests
+                .container()
+                .path("env")
+                .valueStream()
                 .collect(Collectors.toMap(one -> one.path("name").asText(), one -> one.path("value")
                         .asText()));
 

@@ -1,14 +1,13 @@
 package io.rollcall.server.deploy;
 
-import io.rollcall.server.process.traffic.LedgerEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.Shell;
+import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -85,7 +84,6 @@ class MovedPodsIT {
         started.forEach(Pod::start);
         started.forEach(Pod::awaitReady);
     }
-
 
     private static int read(Pod at) {
         return at.node()

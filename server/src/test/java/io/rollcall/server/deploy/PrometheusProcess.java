@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 
 /** The program {@code prometheus} on a free loopback port. */
 record PrometheusProcess(TestProcess process, String url) implements HttpTarget, AutoCloseable {
@@ -38,7 +37,9 @@ record PrometheusProcess(TestProcess process, String url) implements HttpTarget,
 
     /** Returns an alert with this name that fires. */
     Optional<JsonNode> firing(String name) {
-        return json("/api/v1/alerts").at("/data/alerts").valueStream()
+        return json("/api/v1/alerts")
+                .at("/data/alerts")
+                .valueStream()
                 .filter(alert -> alert.path("state").asText().equals("firing"))
                 .filter(alert -> alert.at("/labels/alertname").asText().equals(name))
                 .findFirst();

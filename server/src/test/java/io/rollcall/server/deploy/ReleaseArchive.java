@@ -2,7 +2,6 @@ package io.rollcall.server.deploy;
 
 import io.rollcall.testkit.Needs;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

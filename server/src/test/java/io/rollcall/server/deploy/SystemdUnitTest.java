@@ -1,14 +1,13 @@
 package io.rollcall.server.deploy;
 
-import io.rollcall.testkit.Eventually;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +25,7 @@ class SystemdUnitTest {
         String unit = Files.readString(UNIT).replace("/opt/rollcall/bin/rollcall", script.toString());
         Path file = Files.writeString(folder.resolve("rollcall.service"), unit);
 
-        assertThat(TestProcess.run(Eventually.PATIENCE, List.of(analyze.toString(), "verify", file.toString()))).isEmpty();
+        assertThat(TestProcess.run(Eventually.PATIENCE, List.of(analyze.toString(), "verify", file.toString())))
+                .isEmpty();
     }
 }

@@ -8,7 +8,6 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +56,10 @@ class BackupGuideTest {
         }
         String cluster = Pattern.compile("raft.cluster: (\\S+)")
                 .matcher(run("recover", "", "--yes"))
-                .results().findFirst().orElseThrow().group(1);
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         try (LocalNode recovered = node("rollcall-data", cluster)) {
             Eventually.until(() -> recovered.get(ENTRY + "?consistent=true").status() == 200);
         }

@@ -46,7 +46,7 @@ public final class Guide {
     }
 
     /** @param page the Markdown file, relative to the root of the project */
-public Guide(String page) {
+    public Guide(String page) {
         try {
             Matcher matcher = BLOCK.matcher(Files.readString(Path.of("..", page)));
             while (matcher.find()) {
@@ -78,9 +78,11 @@ public Guide(String page) {
     }
 
     /** Returns the lines of a block as one text. */
-public String text(String name) { return String.join("\n", block(name).lines()); }
+    public String text(String name) {
+        return String.join("\n", block(name).lines());
+    }
 
-List<String> names() {
+    List<String> names() {
         return new ArrayList<>(blocks.keySet());
     }
 }

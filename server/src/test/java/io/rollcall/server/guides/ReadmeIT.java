@@ -51,7 +51,7 @@ class ReadmeIT {
         shell.start(script("cluster"));
         List.of(0, 1, 2).forEach(this::awaitReady);
         // The answer needs a leader.
-node(0).awaitStatus(404, "/api/v1/instances/ORDERS-DB/db-1?consistent=true");
+        node(0).awaitStatus(404, "/api/v1/instances/ORDERS-DB/db-1?consistent=true");
         // On a busy machine, an election can come between.
         Eventually.asserted(() -> run("persistent"));
         node(2).awaitStatus(200, "/eureka/apps/ORDERS-DB/db-1");

@@ -9,7 +9,6 @@ import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -116,9 +115,11 @@ class SecuredMoveIT {
         return setup.client();
     }
 
-    private static Set<String> withEntry(Set<String> ids) { return Stream.concat(ids.stream(), Stream.of("entry")).collect(Collectors.toSet()); }
+    private static Set<String> withEntry(Set<String> ids) {
+        return Stream.concat(ids.stream(), Stream.of("entry")).collect(Collectors.toSet());
+    }
 
-@ParameterizedTest(name = "from {0}")
+    @ParameterizedTest(name = "from {0}")
     @EnumSource(names = {"CURRENT", "FIRST"})
     void no_request_fails_while_a_cluster_is_secured_and_opened_again(RollcallJar before) throws IOException {
         if (before == RollcallJar.FIRST) {

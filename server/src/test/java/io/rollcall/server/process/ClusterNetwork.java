@@ -15,7 +15,9 @@ public interface ClusterNetwork extends AutoCloseable {
     String peer(String from, String to);
 
     /** The command in front of {@code java} that runs a node in its place on the network. */
-    default List<String> launcher(String node) { return List.of(); }
+    default List<String> launcher(String node) {
+        return List.of();
+    }
 
     /** Drops all packets from one node to the other: requests and answers. */
     void lose(String from, String to);

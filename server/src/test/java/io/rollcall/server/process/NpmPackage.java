@@ -17,10 +17,20 @@ public final class NpmPackage {
     public static Path install(Path program, Path folder) throws IOException {
         Needs.program("npm", "apt-get install npm");
         Files.createDirectories(folder);
-        for (String file : List.of("package.json", "package-lock.json", program.getFileName().toString())) {
+        for (String file : List.of(
+                "package.json", "package-lock.json", program.getFileName().toString())) {
             Files.copy(program.resolveSibling(file), folder.resolve(file), StandardCopyOption.REPLACE_EXISTING);
         }
-        TestProcess.run(Duration.ofMinutes(3), List.of("npm", "ci", "--prefix", folder.toAbsolutePath().toString(), "--ignore-scripts", "--no-audit", "--no-fund"));
+        TestProcess.run(
+                Duration.ofMinutes(3),
+                List.of(
+                        "npm",
+                        "ci",
+                        "--prefix",
+                        folder.toAbsolutePath().toString(),
+                        "--ignore-scripts",
+                        "--no-audit",
+                        "--no-fund"));
         return folder.resolve(program.getFileName());
     }
 }

@@ -117,7 +117,7 @@ public final class ProcessCluster implements AutoCloseable {
         return persistent();
     }
 
-/** Starts all nodes at once, and waits until they reach each other and, as members, have a leader. */
+    /** Starts all nodes at once, and waits until they reach each other and, as members, have a leader. */
     public ProcessCluster start() {
         try {
             nodes.forEach(RollcallProcess::start);

@@ -1,12 +1,12 @@
 package io.rollcall.server.process;
 
-import java.util.Objects;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Runs the nodes on loopback, with a {@link TcpProxy} for each direction between two nodes. */
 public final class ProxyNetwork implements ClusterNetwork {
@@ -41,7 +41,6 @@ public final class ProxyNetwork implements ClusterNetwork {
     public String peer(String from, String to) {
         return "http://127.0.0.1:" + link(from, to).port();
     }
-
 
     @Override
     public void lose(String from, String to) {

@@ -1,8 +1,8 @@
 package io.rollcall.server.process;
 
-import java.nio.file.Path;
-import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestIdentity;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +50,15 @@ public final class RaftMembers {
     }
 
     /** Returns the settings with which a member uses an identity, and trusts the certificates of a file. */
-public static String[] tls(TestIdentity identity, Path trusted) {
-return new String[] {
-"raft.tls-key-file=" + identity.key(),
-"raft.tls-certificates-file=" + identity.certificate(),
-"raft.tls-trusted-file=" + trusted
-};
-}
+    public static String[] tls(TestIdentity identity, Path trusted) {
+        return new String[] {
+            "raft.tls-key-file=" + identity.key(),
+            "raft.tls-certificates-file=" + identity.certificate(),
+            "raft.tls-trusted-file=" + trusted
+        };
+    }
 
-/** Returns the setting that lists all members for one of them. */
+    /** Returns the setting that lists all members for one of them. */
     public String setting(String of) {
         return ports.keySet().stream()
                 .map(name -> links.isEmpty() || name.equals(of)

@@ -1,19 +1,17 @@
 package io.rollcall.server.process;
 
-import java.time.Duration;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.ShowsInstances;
-import java.util.stream.Stream;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.HttpTarget;
-import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A version of Rollcall. The jars of earlier ones are in the folder that {@code -Dreleases} names. */
 public enum RollcallJar {
@@ -42,28 +40,31 @@ public enum RollcallJar {
     }
 
     /** @param launcher the command in front of {@code java} */
-public TestProcess start(Path folder, List<String> launcher, List<String> javaOptions, List<String> words) {
-return TestProcess.java(folder, launcher, Stream.of(javaOptions, program(), words).flatMap(List::stream).toList());
-}
+    public TestProcess start(Path folder, List<String> launcher, List<String> javaOptions, List<String> words) {
+        return TestProcess.java(
+                folder,
+                launcher,
+                Stream.of(javaOptions, program(), words).flatMap(List::stream).toList());
+    }
 
-/** Starts a command of this version in a folder, and returns at once. */
-public TestProcess start(Path folder, String... words) {
-return start(folder, List.of(), List.of(), List.of(words));
-}
+    /** Starts a command of this version in a folder, and returns at once. */
+    public TestProcess start(Path folder, String... words) {
+        return start(folder, List.of(), List.of(), List.of(words));
+    }
 
-/** Loads the classes of a member of a cluster, whose only peer is itself. */
-private static TestProcess exercise(List<String> program, Path folder) {
-int port = Ports.free();
-ShowsInstances self = ShowsInstances.at("http://127.0.0.1:" + port);
-List<String> arguments = new ArrayList<>(program);
-arguments.addAll(List.of("serve", "--name=a", "--port=" + port, "--peers=" + self.url()));
-arguments.add("--cluster-secret-file=" + RollcallProcess.secretFile(folder));
-arguments.add("--raft.members=a@127.0.0.1:" + Ports.free());
-TestProcess node = TestProcess.javaIn(folder, arguments);
-Eventually.until("a ready node", self::isReady);
-new LedgerEntry("entry", 1).awaitPut(self);
-FleetInstance.of("instance", Duration.ofMinutes(1)).register(self);
-List.of("/eureka/apps", "/api/v1/cluster", "/api/v1/raft").forEach(self::read);
-return node;
-}
+    /** Loads the classes of a member of a cluster, whose only peer is itself. */
+    private static TestProcess exercise(List<String> program, Path folder) {
+        int port = Ports.free();
+        ShowsInstances self = ShowsInstances.at("http://127.0.0.1:" + port);
+        List<String> arguments = new ArrayList<>(program);
+        arguments.addAll(List.of("serve", "--name=a", "--port=" + port, "--peers=" + self.url()));
+        arguments.add("--cluster-secret-file=" + RollcallProcess.secretFile(folder));
+        arguments.add("--raft.members=a@127.0.0.1:" + Ports.free());
+        TestProcess node = TestProcess.javaIn(folder, arguments);
+        Eventually.until("a ready node", self::isReady);
+        new LedgerEntry("entry", 1).awaitPut(self);
+        FleetInstance.of("instance", Duration.ofMinutes(1)).register(self);
+        List.of("/eureka/apps", "/api/v1/cluster", "/api/v1/raft").forEach(self::read);
+        return node;
+    }
 }

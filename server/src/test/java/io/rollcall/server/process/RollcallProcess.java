@@ -110,8 +110,8 @@ public final class RollcallProcess extends ServerProcess {
     @Override
     TestProcess launch() {
         List<String> words = new ArrayList<>(List.of("serve"));
-settings.forEach((key, value) -> words.add("--" + key + "=" + value));
-return release.start(folder, launcher, javaOptions, words);
+        settings.forEach((key, value) -> words.add("--" + key + "=" + value));
+        return release.start(folder, launcher, javaOptions, words);
     }
 
     @Override

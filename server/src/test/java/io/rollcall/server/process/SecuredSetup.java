@@ -38,11 +38,15 @@ public record SecuredSetup(Path folder, String printed) {
     }
 
     /** Writes the files of the nodes of a cluster below a folder. */
-public static SecuredSetup create(Path parent, ProcessCluster cluster) {
-return create(parent, cluster.nodes.stream().map(node -> node.name() + "=" + node.address()).toList());
-}
+    public static SecuredSetup create(Path parent, ProcessCluster cluster) {
+        return create(
+                parent,
+                cluster.nodes.stream()
+                        .map(node -> node.name() + "=" + node.address())
+                        .toList());
+    }
 
-/** Creates node a on a free port, whose requests have the credentials of clients. */
+    /** Creates node a on a free port, whose requests have the credentials of clients. */
     public RollcallProcess node() {
         return new RollcallProcess("a", "127.0.0.1", Ports.free()).securedBy(this, clients());
     }

@@ -1,13 +1,14 @@
 package io.rollcall.server.conformance.golden;
 
-import io.rollcall.server.conformance.Registrations;
-import io.rollcall.server.conformance.RawHttp;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.server.conformance.RawHttp;
+import io.rollcall.server.conformance.Registrations;
 import io.rollcall.server.conformance.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A recorded exchange to replay.
@@ -26,7 +27,6 @@ record GoldenCase(String name, List<Consumer<RawHttp>> setup, Extent extent) {
         FIELD_NAMES
     }
 
-
     GoldenCase {
         setup = List.copyOf(setup);
     }
@@ -36,16 +36,23 @@ record GoldenCase(String name, List<Consumer<RawHttp>> setup, Extent extent) {
     }
 
     /** Adds the requests of other recordings to the set-up. */
-GoldenCase after(String... recordings) {
-return then(http -> Stream.of(recordings).map(Recording::load).forEach(other -> assertThat(other.replay(http).status()).as("setting up by %s", other.name()).isEqualTo(other.reply().status())));
-}
+    GoldenCase after(String... recordings) {
+        return then(http -> Stream.of(recordings).map(Recording::load).forEach(other -> assertThat(
+                        other.replay(http).status())
+                .as("setting up by %s", other.name())
+                .isEqualTo(other.reply().status())));
+    }
 
     GoldenCase after(Request request) {
-        return then(http -> assertThat(http.send(request).status()).as("setting up: %s", request).isBetween(200, 204));
+        return then(http -> assertThat(http.send(request).status())
+                .as("setting up: %s", request)
+                .isBetween(200, 204));
     }
 
     /** Registers the instances that a recorded answer contains. */
-GoldenCase withInstancesOf(String recording) { return then(http -> new Registrations(http).bringAbout(Recording.load(recording).tree().instances()));
+    GoldenCase withInstancesOf(String recording) {
+        return then(http -> new Registrations(http)
+                .bringAbout(Recording.load(recording).tree().instances()));
     }
 
     GoldenCase withItsInstances() {

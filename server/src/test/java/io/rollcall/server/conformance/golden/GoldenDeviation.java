@@ -25,7 +25,6 @@ enum GoldenDeviation {
     private final String part;
     private final String instead;
 
-
     GoldenDeviation(String recording, String part, String instead) {
         this.recording = recording;
         this.part = part;

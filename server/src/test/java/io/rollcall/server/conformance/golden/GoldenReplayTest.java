@@ -1,6 +1,5 @@
 package io.rollcall.server.conformance.golden;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.JsonTree;
@@ -11,13 +10,12 @@ import io.rollcall.server.conformance.ServerUnderTest;
 import io.rollcall.server.conformance.Tree;
 import io.rollcall.server.conformance.golden.GoldenCase.Extent;
 import io.rollcall.testkit.HttpAnswer;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -54,13 +52,13 @@ class GoldenReplayTest {
     }
 
     private void replay(GoldenCase golden) {
-try (RawHttp http = new RawHttp(ServerUnderTest.standard())) {
-new Registrations(http).clear();
-golden.setup().forEach(step -> step.accept(http));
-Recording recording = Recording.load(golden.name());
-compare(golden, recording, recording.replay(http), http);
-}
-}
+        try (RawHttp http = new RawHttp(ServerUnderTest.standard())) {
+            new Registrations(http).clear();
+            golden.setup().forEach(step -> step.accept(http));
+            Recording recording = Recording.load(golden.name());
+            compare(golden, recording, recording.replay(http), http);
+        }
+    }
 
     private void compare(GoldenCase golden, Recording recording, HttpAnswer reply, RawHttp http) {
         HttpAnswer expected = recording.reply();
@@ -99,8 +97,7 @@ compare(golden, recording, recording.replay(http), http);
         }
         Set<String> alsoVolatile = Set.of();
         if (golden.extent() == Extent.AT_LEAST) {
-            assertThat(body.branch("applications").text("apps__hashcode"))
-                    .isEqualTo(hashOfFullList(http));
+            assertThat(body.branch("applications").text("apps__hashcode")).isEqualTo(hashOfFullList(http));
             body = only(body, expected);
             alsoVolatile = Set.of("versions__delta", "apps__hashcode");
         }
@@ -131,7 +128,9 @@ compare(golden, recording, recording.replay(http), http);
     }
 
     private static String hashOfFullList(RawHttp http) {
-        return Tree.of(http.send(Request.get("apps", "application/json"))).branch("applications").text("apps__hashcode");
+        return Tree.of(http.send(Request.get("apps", "application/json")))
+                .branch("applications")
+                .text("apps__hashcode");
     }
 
     /**
@@ -139,18 +138,19 @@ compare(golden, recording, recording.replay(http), http);
      * cases.
      */
     private static Tree.Branch only(Tree.Branch delta, Tree expected) {
-List<Map.Entry<String, String>> known = expected.instances().stream().map(Tree::keyOf).toList();
-Tree.Branch applications = delta.branch("applications");
-List<Tree> kept = new ArrayList<>();
-for (Tree.Branch application : applications.items("application")) {
-List<Tree> instances = new ArrayList<>(application.items("instance"));
-instances.removeIf(instance -> !known.contains(Tree.keyOf(instance.asBranch())));
-if (!instances.isEmpty()) {
-kept.add(application.with("instance", new Tree.Items(instances)));
-}
-}
-return delta.with("applications", applications.with("application", new Tree.Items(kept)));
-}
+        List<Map.Entry<String, String>> known =
+                expected.instances().stream().map(Tree::keyOf).toList();
+        Tree.Branch applications = delta.branch("applications");
+        List<Tree> kept = new ArrayList<>();
+        for (Tree.Branch application : applications.items("application")) {
+            List<Tree> instances = new ArrayList<>(application.items("instance"));
+            instances.removeIf(instance -> !known.contains(Tree.keyOf(instance.asBranch())));
+            if (!instances.isEmpty()) {
+                kept.add(application.with("instance", new Tree.Items(instances)));
+            }
+        }
+        return delta.with("applications", applications.with("application", new Tree.Items(kept)));
+    }
 
     private static List<String> fieldNames(Tree tree) {
         List<String> names = new ArrayList<>();

@@ -1,6 +1,5 @@
 package io.rollcall.server.conformance.golden;
 
-import java.util.Arrays;
 import io.rollcall.server.conformance.JsonTree;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.Tree;
@@ -10,9 +9,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +24,8 @@ record Recording(String name, String requestHead, byte[] requestBody, HttpAnswer
         byte[] request = Objects.requireNonNull(file(name, "request.http"), name);
         byte[] response = Objects.requireNonNull(file(name, "response.http"), name);
         // Stored uncompressed, because two implementations may compress to different bytes.
-byte[] body = Objects.requireNonNullElse(file(name, "response.body.txt"), tail(response));
-return new Recording(name, head(request), tail(request), new HttpAnswer(head(response), body, Duration.ZERO));
+        byte[] body = Objects.requireNonNullElse(file(name, "response.body.txt"), tail(response));
+        return new Recording(name, head(request), tail(request), new HttpAnswer(head(response), body, Duration.ZERO));
     }
 
     /** Sends the recorded bytes. Adapts only the Host header and the context path. */
@@ -56,7 +55,9 @@ return new Recording(name, head(request), tail(request), new HttpAnswer(head(res
         return framed.toByteArray();
     }
 
-    private static String head(byte[] message) { return new String(message, 0, headLength(message), StandardCharsets.ISO_8859_1); }
+    private static String head(byte[] message) {
+        return new String(message, 0, headLength(message), StandardCharsets.ISO_8859_1);
+    }
 
     private static int headLength(byte[] message) {
         int end = new String(message, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n");

@@ -1,13 +1,9 @@
 package io.rollcall.server.conformance.kit;
 
-import io.rollcall.testkit.JsonText;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.tomakehurst.wiremock.http.HttpHeaders;
 import com.github.tomakehurst.wiremock.http.Request;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import io.rollcall.testkit.JsonText;
 import java.util.List;
 
 /** A batch that the kit received, whatever its answer was. */
@@ -15,8 +11,9 @@ record Batch(JsonNode body, List<Item> items, String path, HttpHeaders headers) 
 
     static Batch of(Request request) {
         JsonNode body = JsonText.read(request.getBody());
-List<Item> items = body.path("replicationList").valueStream().map(Item::new).toList();
-return new Batch(body, items, request.getUrl(), request.getHeaders());
+        List<Item> items =
+                body.path("replicationList").valueStream().map(Item::new).toList();
+        return new Batch(body, items, request.getUrl(), request.getHeaders());
     }
 
     /** The first value of a header, or an empty text. */

@@ -1,10 +1,9 @@
 package io.rollcall.server.conformance.kit;
 
-import io.rollcall.testkit.JsonText;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rollcall.testkit.JsonText;
 
 /** An item of a batch, sent by the kit or received from the target. */
 record Item(JsonNode json) {
@@ -55,7 +54,8 @@ record Item(JsonNode json) {
     }
 
     private static ObjectNode about(Action action, Sample sample) {
-        return JsonNodeFactory.instance.objectNode()
+        return JsonNodeFactory.instance
+                .objectNode()
                 .put("appName", Sample.APP)
                 .put("id", sample.id())
                 .put("action", action.wireName);
@@ -87,7 +87,9 @@ record Item(JsonNode json) {
         throw new AssertionError("no known action: " + json);
     }
 
-    String id() { return json.path("id").asText(); }
+    String id() {
+        return json.path("id").asText();
+    }
 
     boolean isAbout(Sample sample) {
         return id().equals(sample.id());

@@ -1,11 +1,10 @@
 package io.rollcall.server.conformance.kit;
 
-import io.rollcall.testkit.JsonText;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.server.conformance.kit.Item.Action;
+import io.rollcall.testkit.JsonText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -18,9 +18,9 @@ final class Kit implements AutoCloseable {
     private static final Duration FIRST_BATCH = Duration.ofSeconds(10);
 
     final OldPeer peer;
-final RegistryUnderTest target;
-final KitTable table;
-private final @Nullable LocalNode own;
+    final RegistryUnderTest target;
+    final KitTable table;
+    private final @Nullable LocalNode own;
     private @Nullable Boolean sends;
 
     Kit() {
@@ -42,7 +42,6 @@ private final @Nullable LocalNode own;
         target.awaitReady();
         table = new KitTable(System.getProperty("kit.name", own != null ? "Rollcall" : url));
     }
-
 
     /**
      * Returns why the tests of sent batches cannot run: the kit did not receive a registration made at the target.

@@ -9,7 +9,9 @@ abstract class KitFixture {
     final Sample shop = Sample.up();
 
     @BeforeEach
-    void connect(Kit kit) { target = kit.target; peer = kit.peer;
+    void connect(Kit kit) {
+        target = kit.target;
+        peer = kit.peer;
     }
 
     void registeredOnBothSides(Sample sample) {

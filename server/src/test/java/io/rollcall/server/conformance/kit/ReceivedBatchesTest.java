@@ -1,14 +1,13 @@
 package io.rollcall.server.conformance.kit;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,8 +45,8 @@ class ReceivedBatchesTest extends KitFixture {
 
     @Test
     void a_registration_brings_the_override_that_it_carries() {
-        Item overridden = Item.register(shop.status("OUT_OF_SERVICE"))
-                .withInInstance("overriddenStatus", "OUT_OF_SERVICE");
+        Item overridden =
+                Item.register(shop.status("OUT_OF_SERVICE")).withInInstance("overriddenStatus", "OUT_OF_SERVICE");
 
         target.batch(overridden).assertCodes(200);
 

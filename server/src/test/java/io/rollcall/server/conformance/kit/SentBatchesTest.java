@@ -4,8 +4,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.kit.Item.Action;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.Test;
 class SentBatchesTest extends KitFixture {
     private static final Set<String> ITEM_FIELDS =
             Set.of("appName", "id", "lastDirtyTimestamp", "overriddenStatus", "status", "instanceInfo", "action");
-
 
     // ---- the request -------------------------------------------------------------------------------
 
@@ -55,7 +52,9 @@ class SentBatchesTest extends KitFixture {
 
         assertThat(peer.batches()).allSatisfy(batch -> {
             assertThat(batch.body().fieldNames()).toIterable().containsExactly("replicationList");
-            assertThat(batch.items()).allSatisfy(item -> assertThat(item.json().fieldNames()).toIterable().isSubsetOf(ITEM_FIELDS));
+            assertThat(batch.items())
+                    .allSatisfy(item ->
+                            assertThat(item.json().fieldNames()).toIterable().isSubsetOf(ITEM_FIELDS));
         });
     }
 

@@ -61,7 +61,6 @@ final class ModelInstance {
         return seen;
     }
 
-
     static boolean isStatus(String name) {
         return name.matches("UP|DOWN|STARTING|OUT_OF_SERVICE|UNKNOWN");
     }

@@ -93,10 +93,7 @@ final class ReadComparison {
 
     private void checkApplication(String what, Tree.Branch application) {
         for (Tree.Branch instance : application.items("instance")) {
-            check(
-                    what + " place of an instance",
-                    application.text("name"),
-                    instance.text("app"));
+            check(what + " place of an instance", application.text("name"), instance.text("app"));
         }
     }
 
@@ -106,10 +103,7 @@ final class ReadComparison {
         if (expected == null) {
             return tree;
         }
-        check(
-                what + " hash",
-                expected.hash(),
-                tree.branch("applications").text("apps__hashcode"));
+        check(what + " hash", expected.hash(), tree.branch("applications").text("apps__hashcode"));
         SortedMap<String, SortedMap<String, String>> actual = Seen.allOf(tree);
         expected.instances()
                 .forEach((key, seen) -> differences.addAll(

@@ -171,11 +171,11 @@ final class ReferenceModel {
     }
 
     /** The answer to a write without an effect. The server may notice a bad query first. */
-private Expected unchanged(int status, boolean badQuery) {
-return badQuery && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(status, 400) : Expected.status(status);
-}
+    private Expected unchanged(int status, boolean badQuery) {
+        return badQuery && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(status, 400) : Expected.status(status);
+    }
 
-private Expected compareDirty(Operation.Heartbeat operation, ModelInstance instance, boolean badOverride) {
+    private Expected compareDirty(Operation.Heartbeat operation, ModelInstance instance, boolean badOverride) {
         String sent = operation.dirty();
         if (sent == null) {
             return Expected.status(200);

@@ -1,6 +1,7 @@
 package io.rollcall.server.process.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rollcall.testkit.InstanceBody;
 import java.time.Duration;
 import java.util.Map;
@@ -20,14 +21,14 @@ public record FleetInstance(String id, Duration lease, long dirty, String note) 
     }
 
     /** Checks that a server registers, renews and lists an ephemeral instance. */
-public static void assertServedAt(ShowsInstances server) {
-FleetInstance instance = of("eph", Duration.ofSeconds(90));
-assertThat(instance.register(server)).isEqualTo(204);
-assertThat(instance.renew(server)).isEqualTo(200);
-assertThat(server.shows("eph")).isTrue();
-}
+    public static void assertServedAt(ShowsInstances server) {
+        FleetInstance instance = of("eph", Duration.ofSeconds(90));
+        assertThat(instance.register(server)).isEqualTo(204);
+        assertThat(instance.renew(server)).isEqualTo(200);
+        assertThat(server.shows("eph")).isTrue();
+    }
 
-/** Returns a later registration of the same instance, with another note. */
+    /** Returns a later registration of the same instance, with another note. */
     public FleetInstance changed(String to) {
         return new FleetInstance(id, lease, dirty + 1, to);
     }

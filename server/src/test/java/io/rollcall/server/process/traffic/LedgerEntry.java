@@ -65,12 +65,12 @@ public record LedgerEntry(String id, int number) {
     }
 
     /** Checks that an answer refuses a request for now, and gives the reason. */
-public static void assertRefused(HttpAnswer answer) {
-assertThat(answer.expect(503).header("Retry-After")).isNotEmpty();
-assertThat(answer.detail()).isNotBlank();
-}
+    public static void assertRefused(HttpAnswer answer) {
+        assertThat(answer.expect(503).header("Retry-After")).isNotEmpty();
+        assertThat(answer.detail()).isNotBlank();
+    }
 
-/** Returns the entries that a node lists for Eureka clients; null if it does not answer reads now. */
+    /** Returns the entries that a node lists for Eureka clients; null if it does not answer reads now. */
     public static @Nullable Map<String, LedgerEntry> shown(ShowsInstances node) {
         JsonNode list = node.read("/eureka/apps");
         Map<String, LedgerEntry> shown = new TreeMap<>();

@@ -1,9 +1,10 @@
 package io.rollcall.server.process.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.rollcall.testkit.Eventually;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
@@ -40,11 +41,11 @@ public interface ShowsInstances extends HttpTarget {
     }
 
     /** Repeats a read until the server answers it with this status. */
-default void awaitStatus(int status, String path) {
-Eventually.until(status + " for " + path, () -> status("GET", path, "") == status);
-}
+    default void awaitStatus(int status, String path) {
+        Eventually.until(status + " for " + path, () -> status("GET", path, "") == status);
+    }
 
-/** Returns the JSON that the server answers; a missing node if it answers nothing or with an error. */
+    /** Returns the JSON that the server answers; a missing node if it answers nothing or with an error. */
     default JsonNode read(String path) {
         HttpAnswer answer = trySend("GET", path, "", PATIENCE);
         return answer.isGood() ? answer.json() : MissingNode.getInstance();
@@ -63,11 +64,12 @@ Eventually.until(status + " for " + path, () -> status("GET", path, "") == statu
     }
 
     /** Waits until the server lists at least these instances. */
-default void awaitListed(Set<String> ids) {
-Eventually.asserted(() -> assertThat(instances().orElse(Set.of())).as("at %s", this).containsAll(ids));
-}
+    default void awaitListed(Set<String> ids) {
+        Eventually.asserted(
+                () -> assertThat(instances().orElse(Set.of())).as("at %s", this).containsAll(ids));
+    }
 
-/** Returns an instance as the server shows it; a missing node if it does not. */
+    /** Returns an instance as the server shows it; a missing node if it does not. */
     default JsonNode instance(FleetInstance instance) {
         return read(instance.path()).path("instance");
     }

@@ -120,7 +120,6 @@ public final class Traffic implements AutoCloseable {
         return traffic;
     }
 
-
     /** Returns instances whose ids no other test uses. */
     public static IntFunction<FleetInstance> unique(Duration lease) {
         return unused -> FleetInstance.of("live-" + SERIAL.incrementAndGet(), lease);

@@ -66,16 +66,16 @@ public final class Watch implements AutoCloseable {
             return;
         }
         Optional<Set<String>> shown = server.instances();
-Set<String> lost = new TreeSet<>(ids);
-shown.ifPresent(lost::removeAll);
-// Ignore a gap if the server has stopped being ready in the meantime.
-if (shown.isPresent() && (lost.isEmpty() || !readyOnly || server.isReady()) && expected.containsKey(server)) {
-if (!lost.isEmpty()) {
-long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-losses.add("after " + millis + " ms " + server + " does not show " + lost.size() + ": " + lost);
-}
-looks.merge(server, 1, Integer::sum);
-}
+        Set<String> lost = new TreeSet<>(ids);
+        shown.ifPresent(lost::removeAll);
+        // Ignore a gap if the server has stopped being ready in the meantime.
+        if (shown.isPresent() && (lost.isEmpty() || !readyOnly || server.isReady()) && expected.containsKey(server)) {
+            if (!lost.isEmpty()) {
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+                losses.add("after " + millis + " ms " + server + " does not show " + lost.size() + ": " + lost);
+            }
+            looks.merge(server, 1, Integer::sum);
+        }
     }
 
     /** Returns the missing instances so far, with the time. */

@@ -32,15 +32,13 @@ public final class NetflixClient implements AutoCloseable {
         self.setInstanceStatus(InstanceInfo.InstanceStatus.UP);
         Jersey3DiscoveryClientOptionalArgs options = new Jersey3DiscoveryClientOptionalArgs();
         tls.ifPresent(options::setSSLContext);
-        return new NetflixClient(
-                new DiscoveryClient(
-                        self, new EverySecond(serviceUrl), Jersey3TransportClientFactories.getInstance(), options));
+        return new NetflixClient(new DiscoveryClient(
+                self, new EverySecond(serviceUrl), Jersey3TransportClientFactories.getInstance(), options));
     }
 
     DiscoveryClient discovery() {
         return client;
     }
-
 
     /** Returns the status of an instance in this client's list; {@code "absent"} if it has none. */
     public String statusOf(String app, String instanceId) {

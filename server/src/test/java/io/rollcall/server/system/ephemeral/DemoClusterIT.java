@@ -36,8 +36,9 @@ class DemoClusterIT {
     @BeforeEach
     void start() {
         // The nodes inherit the variable. They start faster without the second compiler.
-List<String> launcher = List.of("env", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
-demo = RollcallJar.CURRENT.start(Path.of("."), launcher, List.of("-Djava.io.tmpdir=" + folder), List.of("demo", "--nodes", "3"));
+        List<String> launcher = List.of("env", "JAVA_TOOL_OPTIONS=-XX:TieredStopAtLevel=1");
+        demo = RollcallJar.CURRENT.start(
+                Path.of("."), launcher, List.of("-Djava.io.tmpdir=" + folder), List.of("demo", "--nodes", "3"));
         // The demo prints this when all nodes are ready, which takes minutes on a busy machine.
         demo.awaitLine(Pattern.compile("Ctrl-C"), Duration.ofMinutes(4));
         Matcher nodes = NODE.matcher(demo.output());

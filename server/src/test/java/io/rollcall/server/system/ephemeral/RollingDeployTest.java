@@ -60,7 +60,7 @@ class RollingDeployTest {
     }
 
     @AfterAll
-static void stop() {
+    static void stop() {
         nodes.forEach(LocalNode::close);
         network.close();
     }

@@ -1,7 +1,5 @@
 package io.rollcall.server.system.eureka;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.SpringEurekaServer;

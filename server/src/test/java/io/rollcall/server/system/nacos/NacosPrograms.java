@@ -1,8 +1,6 @@
 package io.rollcall.server.system.nacos;
 
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
-import io.rollcall.testkit.TestProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,5 +49,4 @@ final class NacosPrograms {
                 "-Dorg.springframework.boot.logging.LoggingSystem=none",
                 "-Dlogback.configurationFile=" + SOURCES.resolveSibling("interop-logback.xml"));
     }
-
 }

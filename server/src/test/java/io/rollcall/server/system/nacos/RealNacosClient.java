@@ -1,12 +1,11 @@
 package io.rollcall.server.system.nacos;
 
-import io.rollcall.testkit.JsonText;
-import io.rollcall.server.process.NpmPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.process.NpmPackage;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +36,10 @@ final class RealNacosClient implements AutoCloseable {
         this.group = group;
         List<String> command = new ArrayList<>();
         if (version.equals(NODE_JS)) {
-            command.addAll(List.of("node", NpmPackage.install(NacosPrograms.SOURCES.resolve("driver.js"), home).toString()));
+            command.addAll(List.of(
+                    "node",
+                    NpmPackage.install(NacosPrograms.SOURCES.resolve("driver.js"), home)
+                            .toString()));
         } else {
             command.addAll(TestProcess.JAVA);
             command.addAll(NacosPrograms.javaOptions(home));

@@ -1,6 +1,5 @@
 package io.rollcall.server.system.persistent;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallProcess;
@@ -10,6 +9,7 @@ import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.Needs;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

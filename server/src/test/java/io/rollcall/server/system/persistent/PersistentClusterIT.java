@@ -9,7 +9,6 @@ import io.rollcall.server.process.traffic.LedgerWriters;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,6 @@ class PersistentClusterIT {
             watch.assertNothingLost(cluster::output);
         }
     }
-
 
     @Test
     void acknowledged_entries_survive_a_kill_of_the_leader_and_then_of_all_nodes() {

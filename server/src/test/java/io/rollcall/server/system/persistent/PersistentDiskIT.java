@@ -1,6 +1,5 @@
 package io.rollcall.server.system.persistent;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ProcessCluster;
@@ -13,6 +12,7 @@ import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.LongRun;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -130,7 +130,8 @@ class PersistentDiskIT {
             FleetInstance.assertServedAt(c);
             new LedgerEntry("more", 2).awaitPut(a);
             // The node is not ready: the other nodes have entries that it lacks.
-            HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE).expect(503);
+            HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE)
+                    .expect(503);
             assertThat(ready.detail()).contains("cannot write to the data directory", "Read-only file system");
 
             disk.remount("rw");

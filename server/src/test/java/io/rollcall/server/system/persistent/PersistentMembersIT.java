@@ -1,11 +1,10 @@
 package io.rollcall.server.system.persistent;
 
-import org.springframework.util.FileSystemUtils;
-import io.rollcall.server.process.RaftMembers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ClusterNetwork;
 import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RaftMembers;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.LedgerWriters;
@@ -14,19 +13,14 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Members are replaced, lose their data, move, and authenticate by certificates. The tests use the operators' commands
@@ -44,11 +38,12 @@ class PersistentMembersIT {
         return node.raft().path("state").asText();
     }
 
-
     private static void awaitMembers(List<RollcallProcess> nodes, String... names) {
-        Eventually.asserted(() -> nodes.forEach(node -> assertThat(node.raft().path("members")).as("members, by " + node).extracting(member -> member.path("name").asText()).containsExactlyInAnyOrder(names)));
+        Eventually.asserted(() -> nodes.forEach(node -> assertThat(node.raft().path("members"))
+                .as("members, by " + node)
+                .extracting(member -> member.path("name").asText())
+                .containsExactlyInAnyOrder(names)));
     }
-
 
     @Test
     void a_member_can_be_replaced_and_one_that_lost_its_data_recovers_while_clients_write() throws IOException {
@@ -93,7 +88,8 @@ class PersistentMembersIT {
                 b.started();
 
                 assertThat(d.stop()).isZero();
-                assertThat(FileSystemUtils.deleteRecursively(folder.resolve("data/d"))).isTrue();
+                assertThat(FileSystemUtils.deleteRecursively(folder.resolve("data/d")))
+                        .isTrue();
                 writers.awaitMore(30);
                 d.start();
 
@@ -149,8 +145,10 @@ class PersistentMembersIT {
     void members_with_certificates_accept_no_node_without_a_trusted_one() {
         TestIdentity ours = TestIdentity.create(folder, "ours");
         TestIdentity strange = TestIdentity.create(folder, "strange");
-        try (ProcessCluster cluster =
-                new ProcessCluster(folder).persistent().with(RaftMembers.tls(ours, ours.certificate())).start()) {
+        try (ProcessCluster cluster = new ProcessCluster(folder)
+                .persistent()
+                .with(RaftMembers.tls(ours, ours.certificate()))
+                .start()) {
             RollcallProcess victim = cluster.c;
             cluster.nodes.forEach(node -> new LedgerEntry("by-" + node, 1).awaitPut(node));
             Map<String, LedgerEntry> before = LedgerEntry.awaitEqual(cluster.nodes);
@@ -181,9 +179,7 @@ class PersistentMembersIT {
             new LedgerEntry("by-c", 2).awaitPut(victim);
             Map<String, LedgerEntry> after = LedgerEntry.awaitEqual(cluster.nodes);
             assertThat(after.keySet()).isEqualTo(before.keySet());
-            assertThat(after.values())
-                    .contains(new LedgerEntry("by-a", 2), new LedgerEntry("by-c", 2));
+            assertThat(after.values()).contains(new LedgerEntry("by-a", 2), new LedgerEntry("by-c", 2));
         }
     }
-
 }

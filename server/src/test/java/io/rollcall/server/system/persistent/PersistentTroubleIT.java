@@ -171,7 +171,7 @@ class PersistentTroubleIT {
                 Map<String, LedgerEntry> seen = LedgerEntry.shown(cutOff);
                 LedgerEntry entry = new LedgerEntry("at-the-minority", 1);
                 LedgerEntry.assertRefused(entry.put(cutOff));
-LedgerEntry.assertRefused(entry.readConsistently(cutOff));
+                LedgerEntry.assertRefused(entry.readConsistently(cutOff));
                 assertThat(seen).isNotEmpty();
                 assertThat(LedgerEntry.shown(cutOff)).isEqualTo(seen);
                 assertThat(cutOff.isReady()).isTrue();

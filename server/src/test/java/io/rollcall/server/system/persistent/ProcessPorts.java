@@ -1,7 +1,6 @@
 package io.rollcall.server.system.persistent;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

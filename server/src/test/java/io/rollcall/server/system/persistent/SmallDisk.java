@@ -4,7 +4,6 @@ import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +48,8 @@ final class SmallDisk implements AutoCloseable {
     }
 
     /** Deletes the filler, so that there is free space again. */
-    void clear() throws IOException { Files.deleteIfExists(filler());
+    void clear() throws IOException {
+        Files.deleteIfExists(filler());
     }
 
     /** Makes the disk read-only or writable. This fails while a process has a file open for writing. */

@@ -1,6 +1,5 @@
 package io.rollcall.server.system.proxies;
 
-import org.junit.jupiter.api.AutoClose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.RollcallProcess;
@@ -11,8 +10,8 @@ import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +35,7 @@ class DocumentedProxiesIT {
 
     @AutoClose
     private final Backend two = new Backend("two");
+
     private ProxyPrograms programs = new ProxyPrograms(Path.of("."));
 
     DocumentedProxiesIT() throws IOException {}
@@ -59,7 +59,6 @@ class DocumentedProxiesIT {
             node.delete("/api/v1/instances/ORDERS/" + backend.id);
         }
     }
-
 
     private void assertFollows(RunningProxy proxy) {
         proxy.awaitRoutesTo("one");

@@ -10,8 +10,6 @@ import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.conformance.Tree;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.List;
-import java.util.stream.StreamSupport;
 
 /** Checks the requirements of all known clients on an answer. */
 final class ClientReading {
@@ -71,7 +70,8 @@ final class ClientReading {
 
     /** Returns the instance with that id from a JSON list of applications; fails if it is missing. */
     static JsonNode instance(JsonNode answer, String app, String id) {
-        return answer.at("/applications/application").valueStream()
+        return answer.at("/applications/application")
+                .valueStream()
                 .filter(a -> a.path("name").asText().equals(app))
                 .flatMap(a -> a.path("instance").valueStream())
                 .filter(i -> i.path("instanceId").asText().equals(id))

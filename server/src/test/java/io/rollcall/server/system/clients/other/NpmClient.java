@@ -1,24 +1,15 @@
 package io.rollcall.server.system.clients.other;
 
-import io.rollcall.testkit.JsonText;
-import io.rollcall.server.process.NpmPackage;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rollcall.server.process.NpmPackage;
 import io.rollcall.server.process.ServerProcess;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
 
 /**
  * A Node.js process that runs {@code eureka-js-client} and prints its events line by line. {@code npm ci} installs the
@@ -26,7 +17,6 @@ import org.awaitility.Awaitility;
  */
 final class NpmClient implements AutoCloseable {
     private static final Path INSTALLED = Path.of("target", "npm");
-
 
     private final List<JsonNode> told = new CopyOnWriteArrayList<>();
     private final TestProcess process;
@@ -36,7 +26,9 @@ final class NpmClient implements AutoCloseable {
     }
 
     /** Installs the package. Skips the tests if there is no Node.js. */
-    static void install() throws IOException { NpmPackage.install(Path.of("src", "test", "resources", "npm", "client.js"), INSTALLED); }
+    static void install() throws IOException {
+        NpmPackage.install(Path.of("src", "test", "resources", "npm", "client.js"), INSTALLED);
+    }
 
     /**
      * Starts an application and waits until its client has registered and read the registry.
@@ -53,7 +45,6 @@ final class NpmClient implements AutoCloseable {
         client.awaitTold("started", 1);
         return client;
     }
-
 
     /** Returns how often the client has reported an event. */
     long told(String what) {

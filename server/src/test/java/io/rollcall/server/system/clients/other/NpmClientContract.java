@@ -1,6 +1,5 @@
 package io.rollcall.server.system.clients.other;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.ServerProcess;
@@ -9,6 +8,7 @@ import io.rollcall.server.system.clients.ServerOfClass;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import org.awaitility.Awaitility;

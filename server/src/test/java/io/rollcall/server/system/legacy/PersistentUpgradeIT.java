@@ -1,10 +1,10 @@
-package io.rollcall.server.system.upgrade;
+package io.rollcall.server.system.legacy;
 
-import io.rollcall.server.process.RaftMembers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.process.ProcessCluster;
+import io.rollcall.server.process.RaftMembers;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.FleetInstance;
@@ -15,7 +15,6 @@ import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestAuthority;
-import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;

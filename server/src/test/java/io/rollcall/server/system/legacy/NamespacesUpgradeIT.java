@@ -1,4 +1,4 @@
-package io.rollcall.server.system.upgrade;
+package io.rollcall.server.system.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,10 +24,10 @@ class NamespacesUpgradeIT {
     }
 
     private static void awaitRegistered(RollcallProcess node, String prefix, String id, boolean ephemeral) {
-Eventually.asserted(() -> register(node, prefix, id, ephemeral).expect(204));
-}
+        Eventually.asserted(() -> register(node, prefix, id, ephemeral).expect(204));
+    }
 
-private static void awaitListed(ProcessCluster cluster, String prefix, String... ids) {
+    private static void awaitListed(ProcessCluster cluster, String prefix, String... ids) {
         Eventually.asserted(() -> cluster.nodes.forEach(
                 node -> assertThat(node.json(prefix + "/eureka/apps").findValuesAsText("instanceId"))
                         .as("at %s", node)

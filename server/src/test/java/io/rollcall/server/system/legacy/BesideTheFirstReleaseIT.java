@@ -1,4 +1,4 @@
-package io.rollcall.server.system.upgrade;
+package io.rollcall.server.system.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.system.upgrade;
+package io.rollcall.server.system.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,9 +27,9 @@ class SettingsOfTheFirstReleaseIT {
     Path folder = Path.of(".");
 
     private static void awaitWrite(int status, RollcallProcess node, String method, String path) {
-String body = method.equals("PUT") ? ENTRY.json() : "";
-Eventually.until(status + " for " + method + " " + path, () -> node.status(method, path, body) == status);
-}
+        String body = method.equals("PUT") ? ENTRY.json() : "";
+        Eventually.until(status + " for " + method + " " + path, () -> node.status(method, path, body) == status);
+    }
 
     @Test
     void a_node_keeps_its_name_its_group_and_its_data() throws IOException {
