@@ -18,7 +18,7 @@ public final class RawHttp implements AutoCloseable {
     private final URI base;
     private @Nullable HttpConnection connection;
 
-    /** @param base the service URL, which ends with a slash */
+    /** Creates a client for a service URL, which ends with a slash. */
     public RawHttp(URI base) {
         this.base = base;
     }

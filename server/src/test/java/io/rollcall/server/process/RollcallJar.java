@@ -39,7 +39,7 @@ public enum RollcallJar {
         return StartArchive.speedUp(program, jar, RollcallJar::exercise);
     }
 
-    /** @param launcher the command in front of {@code java} */
+    /** Starts this version through the command {@code launcher}, which executes the rest of its arguments. */
     public TestProcess start(Path folder, List<String> launcher, List<String> javaOptions, List<String> words) {
         return TestProcess.java(
                 folder,
