@@ -85,8 +85,12 @@
     <nullaway.version>0.12.10</nullaway.version>
     <palantir.version>2.74.0</palantir.version>
 
-    <!-- Tests end too soon to gain from the optimizing compiler. The last three flags keep JDK 25 from warning of Netty. -->
-    <test.jvm.flags>-Xmx1g -Xmn128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Djava.awt.headless=true -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
+    <!-- Tests end too soon to gain from the optimizing compiler, or from a heap that grows step by step. -->
+    <test.jvm.speed>-Xms1g -Xmx1g -Xmn384m -XX:MetaspaceSize=192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jvm.speed>
+    <!-- The default of 10,000 iterations costs a tenth of a second for each key store that a test writes. -->
+    <test.jvm.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.keys>
+    <!-- The last three flags keep JDK 25 from warning of Netty. -->
+    <test.jvm.flags>${test.jvm.speed} ${test.jvm.keys} -Djava.awt.headless=true -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <test.forks>2</test.forks>
     <!-- The first level of tests. The profile `system` selects the second. -->
     <excludedGroups>system</excludedGroups>

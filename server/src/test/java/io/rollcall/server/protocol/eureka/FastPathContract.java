@@ -16,12 +16,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Sends the same requests to two nodes in the same state, one with and one without the fast lane. All answers must be
- * equal byte by byte. A test class lists {@code plainRequests}, which the fast lane answers.
+ * equal byte by byte.
  */
 @Timeout(60)
 abstract class FastPathContract {
@@ -50,6 +48,9 @@ abstract class FastPathContract {
 
     /** Returns how many requests of the tested route the fast lane of a node has answered. */
     abstract long fastAnswers(LocalNode node);
+
+    /** Returns requests that the fast lane must answer. */
+    abstract List<String> plainRequests();
 
     /** Returns requests that the fast lane must leave to the resource. */
     abstract List<String> otherRequests();
@@ -107,13 +108,15 @@ abstract class FastPathContract {
         return answer;
     }
 
-    @ParameterizedTest
-    @MethodSource("plainRequests")
-    void the_fast_lane_answers_a_plain_request_like_the_resource(String request) throws IOException {
-        assertThat(bothWays(1, 1, request)).containsPattern("\\A" + plainAnswer);
+    /** The requests of a factory share one pair of nodes, whose start takes longer than a request. */
+    @TestFactory
+    Stream<DynamicTest> the_fast_lane_answers_a_plain_request_like_the_resource() {
+        return DynamicTest.stream(plainRequests().stream(), String::strip, request -> {
+            fill();
+            assertThat(bothWays(1, 1, request)).containsPattern("\\A" + plainAnswer);
+        });
     }
 
-    /** These hundreds of requests share one pair of nodes, whose start takes longer than a request. */
     @TestFactory
     Stream<DynamicTest> other_requests_are_answered_by_the_resource() {
         return DynamicTest.stream(otherRequests().stream(), String::strip, request -> {

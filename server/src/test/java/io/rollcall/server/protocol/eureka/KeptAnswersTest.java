@@ -41,7 +41,8 @@ class KeptAnswersTest extends FastPathContract {
         }
     }
 
-    static List<String> plainRequests() {
+    @Override
+    List<String> plainRequests() {
         return List.of(
                 request("GET", LIST, JSON),
                 request("GET", "/eureka/apps/", JSON),

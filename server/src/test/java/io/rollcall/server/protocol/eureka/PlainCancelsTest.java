@@ -52,7 +52,8 @@ class PlainCancelsTest extends FastPathContract {
         return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
-    static List<String> plainRequests() {
+    @Override
+    List<String> plainRequests() {
         return List.of(
                 PLAIN,
                 request("DELETE", ENTRY),

@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 class PlainReadsTest {
     private static final int INSTANCES = 1_000;
 
+    /** Shared by the tests, because its large instances take long to register and to compress. */
     @AutoClose
-    private final LocalNode node = new LocalNode("cache-mib=0");
+    private static final LocalNode node = new LocalNode("cache-mib=0");
 
     /** Connections whose clients read late. */
     private final List<HttpConnection> slow = new ArrayList<>();
@@ -44,8 +45,8 @@ class PlainReadsTest {
         return connection;
     }
 
-    @BeforeEach
-    void startFilled() throws IOException {
+    @BeforeAll
+    static void fill() {
         for (int i = 0; i < INSTANCES; i++) {
             // Random metadata does not compress, so the answer exceeds the buffers of the sockets.
             String notes = new SplittableRandom(i)
@@ -59,6 +60,7 @@ class PlainReadsTest {
     @Test
     void a_cached_answer_has_the_same_head_and_body_as_the_rendered_one() throws IOException {
         for (String path : List.of("/eureka/apps", "/eureka/v2/apps/", "/v2/apps", "/eureka/apps/delta")) {
+            node.put("/eureka/apps/A/i-1/metadata?path=" + path).expect(200);
             try (HttpConnection connection = new HttpConnection(node.port())) {
                 HttpAnswer rendered = connection.ask(get(path));
                 HttpAnswer kept = connection.ask(get(path));

@@ -50,7 +50,9 @@ class PlainRegistrationsTest extends FastPathContract {
     @Override
     void fill() {
         for (LocalNode node : nodes) {
-            node.cancel(new InstanceKey("ORDERS", "o-new"));
+            for (String changed : List.of("ORDERS/o-new", "ORDERS/o-1", "ORDERS/o-persistent", "DB/db-1")) {
+                node.delete("/eureka/apps/" + changed);
+            }
             node.register("ORDERS", "o-1");
             node.cancel(node.register("ORDERS", "cancelled"));
             node.override(node.register("ORDERS", "out"), InstanceStatus.OUT_OF_SERVICE);
@@ -102,7 +104,8 @@ class PlainRegistrationsTest extends FastPathContract {
         }
     }
 
-    static List<String> plainRequests() {
+    @Override
+    List<String> plainRequests() {
         return List.of(
                 PLAIN,
                 post(ALL, CHANGED, JSON),

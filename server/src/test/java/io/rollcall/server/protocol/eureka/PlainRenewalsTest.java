@@ -92,7 +92,8 @@ class PlainRenewalsTest extends FastPathContract {
         }
     }
 
-    static List<String> plainRequests() {
+    @Override
+    List<String> plainRequests() {
         return List.of(
                 PLAIN,
                 request("PUT", ONE),

@@ -10,7 +10,6 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,14 +28,20 @@ class ToleratedRequestsTest {
     private static final String ONE = "/eureka/apps/ORDERS/o-1";
 
     @AutoClose
+    private static final LocalNode WITH_LANE = new LocalNode();
+
+    @AutoClose
+    private static final LocalNode WITHOUT_LANE = LocalNode.withoutLane();
+
     private final LocalNode node;
 
     ToleratedRequestsTest(boolean lane) {
-        node = LocalNode.of(Map.of(), lane);
+        node = lane ? WITH_LANE : WITHOUT_LANE;
     }
 
     @BeforeEach
     void fill() {
+        node.state.synced(true);
         node.register("ORDERS", "o-1");
     }
 
