@@ -14,7 +14,6 @@ import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.HeapLimit;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.SnapshotFile;
-import io.rollcall.raft.entry.SnapshotLoader;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.StoreStatus;
 import java.io.IOException;
@@ -84,7 +83,7 @@ class HeapLimitTest {
         PersistentEntry before = table.get(key("x"));
         SnapshotFile.write(directory.resolve("snapshot"), table.copy());
 
-        SnapshotLoader.load(directory.resolve("snapshot"), table);
+        table.load(directory.resolve("snapshot"));
 
         assertThat(table.get(key("x"))).isNotNull().isSameAs(before);
     }

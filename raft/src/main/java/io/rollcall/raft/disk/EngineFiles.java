@@ -15,9 +15,6 @@ import org.apache.ratis.util.MD5FileUtil;
 
 /** Writes and prepares the directory of a group while no engine runs. */
 public final class EngineFiles {
-    /** One batch and a few short fields. */
-    public static final int MAX_LOG_ENTRY_BYTES = 1 << 20;
-
     private EngineFiles() {}
 
     /** The directory with the log, the vote and the members. */

@@ -2,7 +2,6 @@ package io.rollcall.raft.disk;
 
 import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.HeapTooSmallException;
-import io.rollcall.raft.entry.SnapshotLoader;
 import io.rollcall.raft.log.SnapshotName;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +30,7 @@ public final class LogReplay {
         try {
             Optional<SnapshotName> snapshot = SavedLog.newestSnapshot(group);
             if (snapshot.isPresent()) {
-                SnapshotLoader.load(snapshot.get().path(), table);
+                table.load(snapshot.get().path());
                 restored.set(snapshot.get().index());
             }
             SavedLog.readTail(group, restored.get(), committed(group, restored.get(), applied), entry -> {

@@ -34,7 +34,6 @@ public final class MemberFile {
         REJOINING
     }
 
-    /** Content of the file. */
     public record Owner(String member, String cluster, Bootstrap bootstrap) {}
 
     private static Path file(RaftSettings settings) {

@@ -1,13 +1,12 @@
 package io.rollcall.raft.disk;
 
+import static io.rollcall.raft.log.LogFile.listed;
+
 import io.rollcall.raft.log.DurableFile;
 import io.rollcall.raft.log.SnapshotName;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
@@ -109,15 +108,5 @@ public final class ReceivedSnapshots {
                 FileUtils.deleteFully(replaced);
             }
         }
-    }
-
-    private static List<Path> listed(Path directory, String glob) throws IOException {
-        List<Path> found = new ArrayList<>();
-        if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory, glob)) {
-                paths.forEach(found::add);
-            }
-        }
-        return found;
     }
 }

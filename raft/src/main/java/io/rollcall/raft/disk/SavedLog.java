@@ -3,9 +3,8 @@ package io.rollcall.raft.disk;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.EntryTable;
-import io.rollcall.raft.entry.SnapshotFile;
 import io.rollcall.raft.entry.StoreCopy;
-import io.rollcall.raft.log.LogTail;
+import io.rollcall.raft.log.LogFile;
 import io.rollcall.raft.log.SnapshotName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,17 +22,33 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /** The newest snapshot of a member and the log entries after it, read from its disk. Reading changes no file. */
 public record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail) {
-    /** Reads the log up to the index {@code upTo}, or to a torn end. */
-    public static SavedLog read(Path group, long upTo) throws IOException {
+    /** Reads the log up to its end, or to a torn entry. */
+    public static SavedLog read(Path group) throws IOException {
         Optional<SnapshotName> newest = newestSnapshot(group);
         List<LogEntryProto> tail = new ArrayList<>();
-        readTail(group, newest.map(SnapshotName::index).orElse(-1L), upTo, tail::add);
+        readTail(group, newest.map(SnapshotName::index).orElse(-1L), Long.MAX_VALUE, tail::add);
         return new SavedLog(newest, tail);
     }
 
-    /** Reads the entries after the index {@code after}, with one file in memory at a time. */
+    /**
+     * Reads the entries after the index {@code after} and up to {@code upTo}, or to a gap or a torn end. One file is in
+     * memory at a time.
+     */
     static void readTail(Path group, long after, long upTo, Consumer<LogEntryProto> reader) throws IOException {
-        LogTail.read(group, EngineFiles.MAX_LOG_ENTRY_BYTES, after, upTo, entry -> reader.accept(parse(entry)));
+        long due = after + 1;
+        for (LogFile file : LogFile.in(group)) {
+            if (file.to() < due || file.from() > upTo) {
+                continue;
+            }
+            long index = file.from();
+            for (ByteBuffer entry : file.entries()) {
+                if (index == due && index <= upTo) {
+                    reader.accept(parse(entry));
+                    due++;
+                }
+                index++;
+            }
+        }
     }
 
     /** The batch of an entry; empty for an entry of the engine. */
@@ -61,28 +76,23 @@ public record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail
     /** Position of the last entry; its index is -1 if there is none. */
     public TermIndex last() {
         if (!tail.isEmpty()) {
-            LogEntryProto last = tail.get(tail.size() - 1);
-            return TermIndex.valueOf(last.getTerm(), last.getIndex());
+            return TermIndex.valueOf(tail.get(tail.size() - 1));
         }
         return snapshot.map(saved -> TermIndex.valueOf(saved.term(), saved.index()))
                 .orElse(TermIndex.INITIAL_VALUE);
     }
 
-    /** The batches after the snapshot and up to the index {@code upTo}. */
-    public List<Batch> batches(long upTo) {
-        return tail.stream()
-                .filter(entry -> entry.getIndex() <= upTo)
-                .flatMap(entry -> batch(entry).stream())
-                .toList();
+    public List<Batch> batches() {
+        return tail.stream().flatMap(entry -> batch(entry).stream()).toList();
     }
 
-    /** Fills an empty table with the state at the index {@code upTo}. If that fails, the table stays empty. */
-    public void restore(EntryTable table, long upTo) throws IOException {
-        StoreCopy copy = snapshot.isPresent() ? SnapshotFile.read(snapshot.get().path()) : StoreCopy.EMPTY;
-        List<Batch> batches = batches(upTo);
+    /** The entries after all {@link #batches}, whether or not these were committed. */
+    public StoreCopy state() throws IOException {
+        EntryTable table = new EntryTable();
         if (snapshot.isPresent()) {
-            table.replace(copy);
+            table.load(snapshot.get().path());
         }
-        batches.forEach(table::apply);
+        batches().forEach(table::apply);
+        return table.copy();
     }
 }

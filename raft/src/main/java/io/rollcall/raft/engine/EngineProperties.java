@@ -1,8 +1,8 @@
 package io.rollcall.raft.engine;
 
-import io.rollcall.raft.disk.EngineFiles;
 import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
+import io.rollcall.raft.log.LogFile;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.GrpcMembers;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public final class EngineProperties {
         // The engine keeps up to four segments in memory, which the heap budget of a node does not count.
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
         Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-        Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(EngineFiles.MAX_LOG_ENTRY_BYTES));
+        Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(LogFile.MAX_ENTRY_BYTES));
         // Must be larger than the limit of the appender above.
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf("2MB"));
         Log.setSegmentCacheNumMax(properties, 2);

@@ -7,10 +7,8 @@ import io.rollcall.raft.entry.Batch;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.HeapTooSmallException;
-import io.rollcall.raft.entry.SnapshotLoader;
 import io.rollcall.raft.entry.StoreCopy;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -143,9 +141,8 @@ public final class EntryMachine extends BaseStateMachine {
             setLastAppliedTermIndex(snapshot.getTermIndex());
             return;
         }
-        Path file = snapshot.getFile().getPath();
         try {
-            SnapshotLoader.load(file, table);
+            table.load(snapshot.getFile().getPath());
         } catch (IllegalArgumentException | HeapTooSmallException unusable) {
             listener.fail(String.valueOf(unusable.getMessage()));
             throw new IOException(unusable);

@@ -91,7 +91,7 @@ public final class Snapshotter {
         EntryMachine machine = engine.machine();
         long bytes = machine.appliedBytes();
         Cut now = machine.cut().orElse(null);
-        if (now == null || now.at().getIndex() < 0) {
+        if (now == null) {
             return 0;
         }
         if (now.at().getIndex() > machine.snapshotIndex()) {

@@ -98,7 +98,7 @@ public final class StartCheck {
         // A lone member has written everything that it applied, and no other member relies on its votes.
         long written = (alone ? applied.last() : applied.settled()).getIndex();
         OptionalLong voted = alone && lastVotedTerm.isEmpty() ? OptionalLong.of(0) : lastVotedTerm;
-        new LogCheck(directory, EngineFiles.MAX_LOG_ENTRY_BYTES, settings.self(), voted, written)
+        new LogCheck(directory, settings.self(), voted, written)
                 .run()
                 .forEach(repair -> log.warn("the log of the persistent entries: {}", repair));
     }

@@ -2,12 +2,15 @@ package io.rollcall.raft.entry;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,19 +138,15 @@ public final class EntryTable {
                 .orElse(0L);
     }
 
-    long bytes(@Nullable PersistentEntry entry) {
+    private long bytes(@Nullable PersistentEntry entry) {
         return entry == null ? 0 : heap.bytes(entry.key(), entry.encoded());
     }
 
-    synchronized long bytes() {
+    private synchronized long bytes() {
         return bytes;
     }
 
-    boolean hasRoom(long total) {
-        return heap.whyTooSmall(total).isEmpty();
-    }
-
-    void requireRoom(long total) {
+    private void requireRoom(long total) {
         heap.whyTooSmall(total).ifPresent(why -> {
             throw new HeapTooSmallException(why);
         });
@@ -188,6 +187,24 @@ public final class EntryTable {
 
     public synchronized StoreCopy copy() {
         return new StoreCopy(seq, List.copyOf(entries.values()), sessions.copy());
+    }
+
+    /**
+     * Replaces the content by a snapshot. Both are in memory for a moment, so they share the entries that are equal.
+     * Throws {@link HeapTooSmallException} or {@link MalformedBytesException} before any change.
+     */
+    public void load(Path snapshot) throws IOException {
+        AtomicLong total = new AtomicLong(bytes());
+        StoreCopy copy = SnapshotFile.read(snapshot, read -> {
+            PersistentEntry held = get(read.key());
+            if (held != null && held.equals(read)) {
+                return Optional.of(held);
+            }
+            // Keeps nothing more once the heap is full, but counts on, so that the message names the whole size.
+            return heap.whyTooSmall(total.addAndGet(bytes(read))).isEmpty() ? Optional.of(read) : Optional.empty();
+        });
+        requireRoom(total.get());
+        replace(copy);
     }
 
     public synchronized void replace(StoreCopy copy) {

@@ -9,8 +9,6 @@ import java.util.List;
  * @param sessions in the order of their last batch
  */
 public record StoreCopy(long seq, List<PersistentEntry> entries, List<ProposerSession> sessions) {
-    public static final StoreCopy EMPTY = new StoreCopy(0, List.of(), List.of());
-
     public StoreCopy {
         if (seq < 0) {
             throw new IllegalArgumentException("seq " + seq + " is negative");

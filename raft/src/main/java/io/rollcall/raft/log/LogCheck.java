@@ -15,7 +15,6 @@ import java.util.OptionalLong;
  */
 public final class LogCheck {
     private final Path directory;
-    private final int maxEntryBytes;
     private final String self;
     private final OptionalLong votedUpTo;
     private final long applied;
@@ -23,16 +22,13 @@ public final class LogCheck {
     private long lastTerm;
 
     /**
-     * Does not read any file yet.
-     *
      * @param directory contains {@code current} and {@code sm}
      * @param votedUpTo last term in which this member may have voted, or 0 if its earlier votes do not matter; empty if
      *     unknown
      * @param applied index up to which this member has certainly written and applied the log; -1 if unknown
      */
-    public LogCheck(Path directory, int maxEntryBytes, String self, OptionalLong votedUpTo, long applied) {
+    public LogCheck(Path directory, String self, OptionalLong votedUpTo, long applied) {
         this.directory = directory;
-        this.maxEntryBytes = maxEntryBytes;
         this.self = self;
         this.votedUpTo = votedUpTo;
         this.applied = applied;
@@ -40,7 +36,7 @@ public final class LogCheck {
 
     /** Returns a description of each repair. Fails if the damage cannot be repaired. */
     public List<String> run() throws IOException {
-        List<Path> current = LogFile.listed(directory.resolve("current"));
+        List<Path> current = LogFile.listed(directory.resolve("current"), "*");
         VoteFile vote = new VoteFile(directory);
         // The engine forces the vote file to the disk before it renames it from .tmp. If only .tmp files exist, the
         // engine was killed before it stored anything.
@@ -118,7 +114,7 @@ public final class LogCheck {
 
     private long check(LogFile file, long snapshot) throws IOException {
         long size = Files.size(file.path());
-        Segment segment = Segment.read(file, maxEntryBytes);
+        Segment segment = Segment.read(file);
         long due = segment.last() < 0 ? file.from() : segment.last() + 1;
         if (!file.open() && (segment.isTorn() || segment.last() != file.to())) {
             throw new DamagedStoreException("the log " + file.path() + " is damaged at byte " + segment.end()

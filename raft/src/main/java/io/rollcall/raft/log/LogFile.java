@@ -1,26 +1,31 @@
 package io.rollcall.raft.log;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A file of the log with the entries {@code from} to {@code to}, as its name says. If the engine still appends to the
  * file, it is {@code open}, and {@code to} is {@link Long#MAX_VALUE}.
  */
-record LogFile(Path path, long from, long to, boolean open) {
+public record LogFile(Path path, long from, long to, boolean open) {
+    /** One batch and a few short fields. */
+    public static final int MAX_ENTRY_BYTES = 1 << 20;
+
     private static final Pattern CLOSED = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d{1,18})");
 
-    static List<LogFile> in(Path group) throws IOException {
+    public static List<LogFile> in(Path group) throws IOException {
         List<LogFile> files = new ArrayList<>();
-        for (Path path : listed(group.resolve("current"))) {
+        for (Path path : listed(group.resolve("current"), "*")) {
             Matcher closed = CLOSED.matcher(path.getFileName().toString());
             Matcher open = OPEN.matcher(path.getFileName().toString());
             if (closed.matches()) {
@@ -33,13 +38,20 @@ record LogFile(Path path, long from, long to, boolean open) {
         return files;
     }
 
-    /** Files of a directory, sorted by name; empty if the directory does not exist. */
-    static List<Path> listed(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
+    /** The entries up to a torn end, each as the engine's protobuf message. Reads the whole file into memory. */
+    public List<ByteBuffer> entries() throws IOException {
+        return Segment.read(this).entries();
+    }
+
+    /** The files of a directory that match {@code glob}, sorted by name; empty if the directory does not exist. */
+    public static List<Path> listed(Path directory, String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        if (Files.isDirectory(directory)) {
+            try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory, glob)) {
+                paths.forEach(found::add);
+            }
         }
-        try (Stream<Path> paths = Files.list(directory)) {
-            return paths.sorted().toList();
-        }
+        Collections.sort(found);
+        return found;
     }
 }

@@ -30,26 +30,24 @@ final class Segment {
 
     private final Path file;
     private final byte[] bytes;
-    private final int maxEntryBytes;
     private final List<ByteBuffer> entries = new ArrayList<>();
     private int end;
     private long last = -1;
     private long term;
 
-    private Segment(Path file, byte[] bytes, int maxEntryBytes) {
+    private Segment(Path file, byte[] bytes) {
         this.file = file;
         this.bytes = bytes;
-        this.maxEntryBytes = maxEntryBytes;
     }
 
     /** Reads the entries up to the end of the file or to a torn entry. */
-    static Segment read(LogFile file, int maxEntryBytes) throws IOException {
+    static Segment read(LogFile file) throws IOException {
         long size = Files.size(file.path());
         if (size > MAX_FILE_BYTES) {
             throw new DamagedStoreException(
                     "the log " + file.path() + " has " + size + " bytes; no such file has over " + MAX_FILE_BYTES);
         }
-        Segment segment = new Segment(file.path(), Files.readAllBytes(file.path()), maxEntryBytes);
+        Segment segment = new Segment(file.path(), Files.readAllBytes(file.path()));
         segment.scan(file.from());
         return segment;
     }
@@ -109,7 +107,7 @@ final class Segment {
     private int entryAt(int from, long expected) throws DamagedStoreException {
         int body = lengthEnd(from);
         long length = body < 0 ? 0 : varint(bytes, from, body);
-        if (length == 0 || length > maxEntryBytes || body + length + 4 > bytes.length) {
+        if (length == 0 || length > LogFile.MAX_ENTRY_BYTES || body + length + 4 > bytes.length) {
             return -1;
         }
         int end = body + (int) length;
@@ -201,7 +199,7 @@ final class Segment {
 
     private boolean isEntryAfter(int at, long expected) {
         try {
-            return new Segment(file, bytes, maxEntryBytes).entryAt(at, expected) > 0;
+            return new Segment(file, bytes).entryAt(at, expected) > 0;
         } catch (DamagedStoreException otherIndex) {
             // The checksum matches, so this is an entry, though with another index.
             return true;
@@ -218,7 +216,7 @@ final class Segment {
             return Long.MAX_VALUE;
         }
         long length = varint(bytes, end, body);
-        if (length > maxEntryBytes) {
+        if (length > LogFile.MAX_ENTRY_BYTES) {
             throw damaged(end, "an entry of " + length + " bytes");
         }
         return body + length + 4;

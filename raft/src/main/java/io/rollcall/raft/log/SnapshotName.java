@@ -14,7 +14,7 @@ public record SnapshotName(Path path, long term, long index) {
     /** Snapshots of a group, in no particular order. */
     public static List<SnapshotName> in(Path group) throws IOException {
         List<SnapshotName> snapshots = new ArrayList<>();
-        for (Path path : LogFile.listed(group.resolve("sm"))) {
+        for (Path path : LogFile.listed(group.resolve("sm"), "*")) {
             Matcher name = NAME.matcher(path.getFileName().toString());
             if (name.matches()) {
                 snapshots.add(new SnapshotName(path, Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));

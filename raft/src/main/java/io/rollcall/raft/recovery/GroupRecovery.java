@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.util.FileUtils;
 
 /**
  * Makes a new group from the data of one member, after the majority of its group was lost for good. The new group has
@@ -106,7 +107,7 @@ public final class GroupRecovery implements AutoCloseable {
         }
         Files.deleteIfExists(directory.resolve(InvitedMembers.NAME));
         move(oldEngine, engine);
-        deleteAll(old);
+        FileUtils.deleteFully(old);
     }
 
     public List<StoppedMember> survivors() {
@@ -136,7 +137,7 @@ public final class GroupRecovery implements AutoCloseable {
         Path file = directory.resolve(MemberFile.NAME);
         UserPrincipal owner = Files.getOwner(file);
         Path made = directory.resolve(UNFINISHED);
-        deleteAll(made);
+        FileUtils.deleteFully(made);
         StoppedMember newest = newest();
         EngineFiles.write(
                 RaftSettings.groupDirectory(made, cluster), self(), newest.term(), newest.index(), newest.state());
@@ -163,7 +164,7 @@ public final class GroupRecovery implements AutoCloseable {
         if (Files.exists(mark)) {
             move(mark, old.resolve(AppliedMark.NAME));
         }
-        deleteAll(made);
+        FileUtils.deleteFully(made);
     }
 
     /** Never replaces {@code to}. Forces both directories. */
@@ -192,26 +193,11 @@ public final class GroupRecovery implements AutoCloseable {
     /** Operators often run this as root, and the node as another user. */
     private static void giveTo(UserPrincipal owner, Path root) throws IOException {
         if (!Files.getOwner(root).equals(owner)) {
-            for (Path path : below(root)) {
-                Files.setOwner(path, owner);
+            try (Stream<Path> paths = Files.walk(root)) {
+                for (Path path : paths.toList()) {
+                    Files.setOwner(path, owner);
+                }
             }
-        }
-    }
-
-    private static void deleteAll(Path root) throws IOException {
-        List<Path> paths = below(root);
-        for (int i = paths.size() - 1; i >= 0; i--) {
-            Files.delete(paths.get(i));
-        }
-    }
-
-    /** Returns the root and everything below it, each directory before its content; nothing if it does not exist. */
-    private static List<Path> below(Path root) throws IOException {
-        if (Files.notExists(root)) {
-            return List.of();
-        }
-        try (Stream<Path> paths = Files.walk(root)) {
-            return paths.toList();
         }
     }
 

@@ -6,7 +6,6 @@ import io.rollcall.raft.disk.MemberFile;
 import io.rollcall.raft.disk.ObstacleException;
 import io.rollcall.raft.disk.SavedLog;
 import io.rollcall.raft.entry.Batch;
-import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.raft.log.DamagedStoreException;
@@ -56,14 +55,12 @@ public record StoppedMember(
         }
         MemberFile.Owner owner = MemberFile.readOwner(file);
         Path group = RaftSettings.groupDirectory(directory, owner.cluster());
-        SavedLog saved = SavedLog.read(group, Long.MAX_VALUE);
+        SavedLog saved = SavedLog.read(group);
         TermIndex last = saved.last();
         if (last.getIndex() < 0) {
             throw new DamagedStoreException("there is no log in " + group);
         }
-        EntryTable table = new EntryTable();
-        saved.restore(table, last.getIndex());
-        StoreCopy state = table.copy();
+        StoreCopy state = saved.state();
         return new StoppedMember(
                 directory,
                 owner.member(),
@@ -72,7 +69,7 @@ public record StoppedMember(
                 last.getTerm(),
                 last.getIndex(),
                 new AppliedMark(directory).read().settled().getIndex(),
-                lastWrite(state, saved.batches(last.getIndex())),
+                lastWrite(state, saved.batches()),
                 state);
     }
 

@@ -144,7 +144,7 @@ class DivergenceTest {
             int applied = (int) before.status().appliedIndex();
             stores.stopAll();
             Path group = stores.settings("n0", stores.members()).groupDirectory();
-            List<LogEntryProto> log = SavedLog.read(group, Long.MAX_VALUE).tail();
+            List<LogEntryProto> log = SavedLog.read(group).tail();
             LogEntryProto last = log.get(applied);
             RaftStore member = stores.start("n0");
             await(member, State.RUNNING);
@@ -177,7 +177,7 @@ class DivergenceTest {
             assertThat(member.status().why())
                     .contains("the leader n1 has another entry at log index " + last.getIndex());
             stores.stopAll();
-            assertThat(SavedLog.read(group, Long.MAX_VALUE).tail()).isEqualTo(log);
+            assertThat(SavedLog.read(group).tail()).isEqualTo(log);
         }
     }
 }

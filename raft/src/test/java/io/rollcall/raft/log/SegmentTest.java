@@ -16,7 +16,7 @@ class SegmentTest {
             log.setLength((256L << 20) + 1);
         }
 
-        assertThatThrownBy(() -> Segment.read(new LogFile(path, 0, Long.MAX_VALUE, true), 1_000))
+        assertThatThrownBy(() -> Segment.read(new LogFile(path, 0, Long.MAX_VALUE, true)))
                 .isInstanceOf(DamagedStoreException.class)
                 .hasMessageContaining("has 268435457 bytes; no such file has over 268435456");
     }

@@ -199,7 +199,7 @@ class RatisAssumptionsTest {
             assertThat(follower.files("log_.*|raft-meta|sm"))
                     .containsExactly("current/log_0-2", "current/log_inprogress_3", "current/raft-meta", "sm");
             assertThat(follower.group.resolve("current/raft-meta")).content().contains("term=2", "votedFor=");
-            assertThat(SavedLog.read(follower.group, Long.MAX_VALUE).tail())
+            assertThat(SavedLog.read(follower.group).tail())
                     .extracting(LogEntryProto::getTerm)
                     .hasSize(15)
                     .startsWith(1L, 1L, 1L, 2L);
