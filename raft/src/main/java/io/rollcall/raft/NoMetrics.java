@@ -37,9 +37,7 @@ public final class NoMetrics extends MetricRegistries {
         }
 
         @Override
-        public <T> void gauge(String name, Supplier<Supplier<T>> value) {
-            // Nothing reads it.
-        }
+        public <T> void gauge(String name, Supplier<Supplier<T>> value) {}
 
         @Override
         public MetricRegistryInfo getMetricRegistryInfo() {
@@ -49,14 +47,10 @@ public final class NoMetrics extends MetricRegistries {
 
     private record Counter() implements LongCounter {
         @Override
-        public void inc(long n) {
-            // Nothing reads it.
-        }
+        public void inc(long n) {}
 
         @Override
-        public void dec(long n) {
-            // Nothing reads it.
-        }
+        public void dec(long n) {}
 
         @Override
         public long getCount() {
@@ -65,9 +59,7 @@ public final class NoMetrics extends MetricRegistries {
     }
 
     @Override
-    public void clear() {
-        // There is nothing to be removed.
-    }
+    public void clear() {}
 
     @Override
     public RatisMetricRegistry create(MetricRegistryInfo info) {
@@ -95,17 +87,11 @@ public final class NoMetrics extends MetricRegistries {
     }
 
     @Override
-    public void addReporterRegistration(Consumer<RatisMetricRegistry> begin, Consumer<RatisMetricRegistry> end) {
-        // There is nothing to be reported.
-    }
+    public void addReporterRegistration(Consumer<RatisMetricRegistry> begin, Consumer<RatisMetricRegistry> end) {}
 
     @Override
-    public void enableJmxReporter() {
-        // There is nothing to be reported.
-    }
+    public void enableJmxReporter() {}
 
     @Override
-    public void enableConsoleReporter(TimeDuration interval) {
-        // There is nothing to be reported.
-    }
+    public void enableConsoleReporter(TimeDuration interval) {}
 }

@@ -25,10 +25,8 @@ import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
-import io.rollcall.raft.write.BatchSubmitter;
 import io.rollcall.raft.write.CallerLoop;
 import io.rollcall.raft.write.Proposals;
-import io.rollcall.raft.write.WriteResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +55,7 @@ public final class RaftStore implements PersistentStore {
         this.settings = settings;
         this.table = new EntryTable(environment.heap());
         this.supervisor = new EngineSupervisor(settings, environment, table, loop);
-        this.proposals = new Proposals(loop, environment, new BatchSubmitter(loop, supervisor));
+        this.proposals = new Proposals(loop, environment, supervisor);
     }
 
     /** Opens the store. Its start continues after this method returns; {@link #status} shows its failures. */
@@ -133,21 +131,16 @@ public final class RaftStore implements PersistentStore {
             // A lone node that never had a command has no entries, so the answer needs no barrier.
             case ASLEEP -> CompletableFuture.completedFuture(new ProposeResult.Committed(0, 0));
             case JOINING -> CompletableFuture.completedFuture(new NoQuorum(now.why(), Fate.NEVER_SENT));
-            default -> proposals.barrier(within).thenApply(this::barrierResult);
+            default -> proposals.barrier(within).thenApply(this::afterBarrier);
         };
     }
 
-    /** A barrier changes nothing, so its fate does not matter to the caller. */
-    private ProposeResult barrierResult(WriteResult barrier) {
-        if (barrier instanceof WriteResult.Committed committed) {
-            if (!committed.applied()) {
-                return new NoQuorum("this member lags behind the others", Fate.NEVER_SENT);
-            }
-            supervisor.confirm();
-            return new ProposeResult.Committed(0, table.seq());
+    private ProposeResult afterBarrier(ProposeResult result) {
+        if (!(result instanceof ProposeResult.Committed)) {
+            return result;
         }
-        ProposeResult failure = ((WriteResult.Failed) barrier).answer();
-        return failure instanceof NoQuorum none ? new NoQuorum(none.why(), Fate.NEVER_SENT) : failure;
+        supervisor.confirm();
+        return new ProposeResult.Committed(0, table.seq());
     }
 
     @Override

@@ -11,14 +11,11 @@ import static io.rollcall.raft.Stores.key;
 import static io.rollcall.raft.Stores.propose;
 import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.raft.disk.AppliedMark;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.EngineClient;
-import io.rollcall.raft.engine.EntryMachine;
 import io.rollcall.raft.entry.BatchCodec;
 import io.rollcall.raft.entry.BatchId;
 import io.rollcall.raft.entry.Command;
@@ -35,9 +32,7 @@ import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.raft.transport.RaftPeers;
-import io.rollcall.raft.write.BatchSubmitter;
 import io.rollcall.raft.write.Proposals;
-import io.rollcall.raft.write.WriteResult;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
@@ -46,21 +41,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.MetadataProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,15 +114,14 @@ class GroupTest {
                 .forEach(stores::stop);
 
         ManualLoop loop = new ManualLoop();
-        Proposals proposals = new Proposals(
-                loop, RaftEnvironment.of(loop, new SecureRandom()), new BatchSubmitter(loop, last.supervisor));
+        Proposals proposals = new Proposals(loop, RaftEnvironment.of(loop, new SecureRandom()), last.supervisor);
         for (int i = 0; i < 3; i++) {
-            CompletableFuture<WriteResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
+            CompletableFuture<ProposeResult> read = proposals.barrier(RaftSettings.TIME_LIMIT);
             CompletableFuture<ProposeResult> write =
                     proposals.propose(BatchCodec.command(register("lost")), RaftSettings.TIME_LIMIT);
             loop.advance(Duration.ofSeconds(2));
             assertThat(write).isCompletedWithValueMatching(NoQuorum.class::isInstance);
-            assertThat(read).isCompletedWithValueMatching(WriteResult.Failed.class::isInstance);
+            assertThat(read).isCompletedWithValueMatching(NoQuorum.class::isInstance);
         }
         CompletableFuture<ProposeResult> read = last.barrier();
         assertThat(propose(last, register("lost"))).isInstanceOf(NoQuorum.class);
@@ -233,8 +218,7 @@ class GroupTest {
         stores.startAll();
         RaftStore leader = stores.leader();
         for (int i = 0; i < entries; i++) {
-            Instance large = Stores.instance("i" + i).withMetadata(Map.of("padding", padding));
-            eventually(leader, Command.register(large, Expected.ANYTHING));
+            eventually(leader, register("i" + i, padding));
         }
         String lost = stores.other(leader).status().self();
         stores.stop(lost);
@@ -260,23 +244,21 @@ class GroupTest {
         await(joiner, State.JOINING);
         assertThat(joiner.status().why()).contains("rollcall raft add");
 
-        eventuallyDone(() -> leader.add(added));
+        stores.change(leading -> leading.add(added));
         awaitSeq(joiner, 60);
         await(joiner, State.RUNNING);
         committed(joiner, register("by the new one"));
         await(() -> joiner.status().members().size() == 4);
 
         String removed = stores.other(leader).status().self();
-        eventuallyDone(() -> leader.remove(removed));
+        stores.change(leading -> leading.remove(removed));
         Eventually.asserted(() -> assertThat(leader.status().members())
                 .extracting(MemberAt::id)
                 .hasSize(3)
                 .doesNotContain(removed));
         assertThat(leader.remove("nobody").join()).isInstanceOf(MembershipResult.Refused.class);
         committed(leader, register("after"));
-        Eventually.until(
-                "it no longer says that it has part",
-                () -> stores.get(removed).status().state() == State.JOINING);
+        await(stores.get(removed), State.JOINING);
     }
 
     @Test
@@ -344,41 +326,11 @@ class GroupTest {
         for (Member member : stores.members().subList(1, 3)) {
             RaftStore joiner = stores.start(member.id());
             await(joiner, State.JOINING);
-            eventuallyDone(() -> first.add(member));
+            stores.change(leader -> leader.add(member));
             awaitSeq(joiner, 2);
         }
         stores.stop("n0");
         eventually(stores.leader(), register("z"));
-    }
-
-    @Test
-    void a_member_that_could_not_take_a_part_of_the_log_takes_the_next() throws IOException {
-        stores.startAll();
-        committed(stores.leader(), register("x"));
-        RaftStore follower = stores.follower();
-        awaitSeq(follower, 1);
-        EntryMachine machine = follower.engine().orElseThrow().machine();
-        RaftServer server = machine.getServer().join();
-        TermIndex last = server.getDivision(machine.getGroupId()).getRaftLog().getLastEntryTermIndex();
-        var outdated = LogEntryProto.newBuilder()
-                .setIndex(last.getIndex() + 1)
-                .setTerm(last.getTerm() - 1)
-                .setMetadataEntry(MetadataProto.newBuilder().setCommitIndex(0));
-        var part = AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(
-                                RaftPeerId.valueOf(stores.leader().status().self())
-                                        .toByteString())
-                        .setReplyId(server.getId().toByteString())
-                        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(machine.getGroupId())))
-                .setLeaderTerm(stores.leader().status().term())
-                .setPreviousLog(last.toProto())
-                .addEntries(outdated)
-                .build();
-        assertThatThrownBy(() -> server.appendEntriesAsync(part).join()).hasStackTraceContaining("term");
-
-        committed(stores.leader(), register("y"));
-        awaitSeq(follower, 2);
     }
 
     @Test
@@ -391,11 +343,11 @@ class GroupTest {
             await(() -> store.status().why().contains("needs all its members, and only 2 of 3"));
         }
 
-        RaftStore holding = stores.start("n0");
-        eventually(holding, register("y"));
+        eventually(stores.start("n0"), register("y"));
         for (int i = 0; i < 2; i++) {
             Member member = stores.members().get(i + 1);
-            eventuallyDone(() -> holding.add(member));
+            await(empty.get(i), State.JOINING);
+            stores.change(leader -> leader.add(member));
             awaitSeq(empty.get(i), 2);
         }
     }

@@ -14,12 +14,9 @@ import io.rollcall.raft.entry.EntryTable;
 import io.rollcall.raft.entry.HeapLimit;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.SnapshotFile;
-import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.StoreStatus;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -47,9 +44,7 @@ class HeapLimitTest {
     }
 
     private Stores stores(int room) {
-        return new Stores(directory)
-                .with(RaftEnvironment.of(InstantSource.system(), new SecureRandom())
-                        .withHeap(new RoomFor(room)));
+        return new Stores(directory).with(new RoomFor(room));
     }
 
     @ParameterizedTest
@@ -57,16 +52,14 @@ class HeapLimitTest {
     void a_member_with_too_little_heap_says_so_and_opens_its_data_with_more(boolean withSnapshot, String says) {
         try (Stores stores = stores(5)) {
             RaftStore store = stores.start("a");
-            for (int i = 0; i < 5; i++) {
-                committed(store, register("e" + i));
-            }
+            Stores.fill(store, "e", 5);
             if (withSnapshot) {
                 store.snapshot().join();
             }
         }
         try (Stores stores = stores(3)) {
             RaftStore store = stores.start("a");
-            await(() -> store.status().state() == StoreStatus.State.FAILED);
+            await(store, StoreStatus.State.FAILED);
             assertThat(store.status().why()).contains(says);
         }
         try (Stores stores = stores(5)) {

@@ -10,7 +10,6 @@ import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Vips;
@@ -28,6 +27,8 @@ import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,13 +144,11 @@ class LoneStoreTest {
         String large = "x".repeat(250 * 1024);
         RaftStore store = stores.start("a");
         for (int i = 0; i < 60; i++) {
-            Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
-            committed(store, Command.register(changed, Expected.ANYTHING));
+            committed(store, register("x", i + large));
         }
         assertThat(store.status().snapshotIndex()).isEqualTo(-1);
         for (int i = 0; i < 10; i++) {
-            Instance changed = Stores.instance("x").withMetadata(Map.of("change", i + large));
-            committed(store, Command.register(changed, Expected.ANYTHING));
+            committed(store, register("x", i + large));
         }
         await(() -> store.status().snapshotIndex() > 0);
         assertThat(Snapshotter.maxLogBytes(20L << 20)).isEqualTo(16L << 20);
@@ -210,10 +209,18 @@ class LoneStoreTest {
     @Test
     void metadata_is_merged_into_what_is_held_even_by_many_at_once() {
         RaftStore store = stores.start("a");
-        assertThat(store.putMetadata(key("x"), Map.of("a", "1")).join()).isEqualTo(new ProposeResult.Missing());
+        // A busy disk may outlast the product's limit for a command.
+        InvocationHandler patiently = (proxy, method, arguments) -> switch (method.getName()) {
+            case "propose" -> Stores.patiently(store, (Command) arguments[0]);
+            case "putMetadata" -> InvocationHandler.invokeDefault(proxy, method, arguments);
+            default -> method.invoke(store, arguments);
+        };
+        PersistentStore patient = (PersistentStore)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {PersistentStore.class}, patiently);
+        assertThat(patient.putMetadata(key("x"), Map.of("a", "1")).join()).isEqualTo(new ProposeResult.Missing());
         committed(store, register("x"));
         List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 5)
-                .mapToObj(i -> store.putMetadata(key("x"), Map.of("k" + i, "v")))
+                .mapToObj(i -> patient.putMetadata(key("x"), Map.of("k" + i, "v")))
                 .toList();
         answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
         assertThat(entry(store, "x").instance().metadata()).hasSize(5);

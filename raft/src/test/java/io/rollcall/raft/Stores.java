@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
-import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
+import io.rollcall.raft.entry.HeapLimit;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.model.Member;
@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,14 +97,21 @@ public final class Stores implements AutoCloseable {
         return this;
     }
 
-    public Stores with(RaftEnvironment newEnvironment) {
-        environment = newEnvironment;
+    Stores with(HeapLimit heap) {
+        environment = environment.withHeap(heap);
+        return this;
+    }
+
+    public Stores withNodes(Function<String, Optional<String>> urls) {
+        environment = environment.withNodes(urls);
         return this;
     }
 
     /** Sets what the members read as their free disk space. */
     public Stores withDisk(RaftEnvironment.DiskSpace disk) {
-        return with(new RaftEnvironment(InstantSource.system(), disk, new SecureRandom()));
+        environment = new RaftEnvironment(
+                environment.clock(), disk, environment.random(), environment.nodes(), environment.heap());
+        return this;
     }
 
     public Stores bind(@Nullable String address) {
@@ -174,26 +182,19 @@ public final class Stores implements AutoCloseable {
 
     /** Waits until a member leads and accepts writes. */
     public RaftStore leader() {
-        return Awaitility.await("a member leads")
-                .atMost(Eventually.PATIENCE)
-                .until(this::leaderNow, Optional::isPresent)
-                .orElseThrow();
+        return Eventually.present(
+                "a member leads",
+                () -> running.values().stream().filter(Stores::leads).findFirst());
     }
 
-    private Optional<RaftStore> leaderNow() {
-        return running.values().stream()
-                .filter(store -> store.status().state() == State.RUNNING
-                        && store.engine().filter(Stores::takesWrites).isPresent())
-                .findFirst();
+    private static boolean leads(RaftStore store) {
+        return store.status().state() == State.RUNNING
+                && store.engine().filter(engine -> engine.group().leads()).isPresent();
     }
 
     /** The server of a store's running engine. */
     public static RaftServer server(RaftStore store) {
         return store.engine().orElseThrow().machine().getServer().join();
-    }
-
-    private static boolean takesWrites(Engine engine) {
-        return engine.group().leader().filter(engine.client()::isSelf).isPresent();
     }
 
     /** Makes a member the leader and waits until it accepts writes. */
@@ -207,9 +208,23 @@ public final class Stores implements AutoCloseable {
     }
 
     /**
-     * Repeats a change of the members or the leader until it is done, because a busy machine may lose its leader at
-     * any time. An attempt that was refused for that reason may have taken effect.
+     * Asks the leader to change the members, and asserts that it does so at the first request. Only a busy machine
+     * excuses a refusal: the leader has lost its term meanwhile, or a time limit of the product has passed.
      */
+    public void change(Function<RaftStore, CompletableFuture<MembershipResult>> request) {
+        long term = leader().status().term();
+        RaftStore leader = leader();
+        long began = System.nanoTime();
+        MembershipResult result = request.apply(leader).join();
+        boolean isLate = System.nanoTime() - began >= RaftSettings.TIME_LIMIT.toNanos();
+        if (!isLate && leads(leader) && leader.status().term() == term) {
+            assertThat(result).isInstanceOf(MembershipResult.Done.class);
+        } else if (result instanceof MembershipResult.Refused) {
+            eventuallyDone(() -> request.apply(leader()));
+        }
+    }
+
+    /** Repeats a change until it is done. An attempt that was refused because the leader changed may have done it. */
     public static void eventuallyDone(Supplier<CompletableFuture<MembershipResult>> change) {
         AtomicBoolean isRepeated = new AtomicBoolean();
         Eventually.asserted(() -> {
@@ -291,6 +306,11 @@ public final class Stores implements AutoCloseable {
         return Command.register(instance(id), Expected.ANYTHING);
     }
 
+    /** A registration with {@code padding} in its metadata. */
+    public static Command register(String id, String padding) {
+        return Command.register(instance(id).withMetadata(Map.of("padding", padding)), Expected.ANYTHING);
+    }
+
     /** Proposes with the product's time limit. */
     public static ProposeResult propose(RaftStore store, Command command) {
         return store.propose(command).join();
@@ -333,16 +353,10 @@ public final class Stores implements AutoCloseable {
 
     public void stopAll() {
         // In parallel, because each store takes a second to close.
-        List<Thread> closing =
-                running.values().stream().map(store -> new Thread(store::close)).toList();
-        closing.forEach(Thread::start);
-        for (Thread thread : closing) {
-            try {
-                thread.join();
-            } catch (InterruptedException interrupted) {
-                throw new AssertionError(interrupted);
-            }
-        }
+        running.values().stream()
+                .map(store -> CompletableFuture.runAsync(store::close, task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
         running.clear();
     }
 }

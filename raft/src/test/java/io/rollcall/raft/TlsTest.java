@@ -55,7 +55,6 @@ public class TlsTest {
         MutualTls ours = identity(directory, "ours");
         MutualTls strange = identity(directory, "strange");
         try (Stores stores = new Stores(directory, 3).with(ours).startAll()) {
-
             eventually(stores.follower(), register("x"));
             stores.eventuallyLeads("n2");
 
@@ -118,8 +117,7 @@ public class TlsTest {
                 stores.bind(INSIDE).start(inside.id());
                 stores.bind(null).start("n1");
                 stores.start("n2");
-                await(() ->
-                        stores.all().stream().allMatch(store -> store.status().state() == State.RUNNING));
+                stores.all().forEach(store -> await(store, State.RUNNING));
 
                 stores.eventuallyLeads(inside.id());
                 eventually(stores.get("n1"), register("x"));

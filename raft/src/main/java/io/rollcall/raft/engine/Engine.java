@@ -6,6 +6,7 @@ import io.rollcall.raft.log.VoteFile;
 import io.rollcall.raft.model.MemberCertificates;
 import io.rollcall.raft.model.PeerSecurity.MutualTls;
 import io.rollcall.raft.model.RaftSettings;
+import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.MemberTls;
 import io.rollcall.raft.transport.RaftPeers;
 import io.rollcall.raft.transport.TransportFactory;
@@ -37,33 +38,14 @@ public final class Engine {
     /** Log index of the newest configuration when this member learned of its removal; empty if it was not removed. */
     private volatile OptionalLong removedAfter = OptionalLong.empty();
 
-    private Engine(
-            RaftSettings settings,
-            HistoryGuard guard,
-            Consumer<String> disconnected,
-            Optional<Bootstrap> bootstrap,
-            boolean removed)
-            throws IOException {
+    private Engine(RaftSettings settings, Optional<MemberTls> tls, RaftServer server, EntryMachine machine) {
         this.settings = settings;
-        this.machine = guard.machine();
-        RaftProperties properties = EngineProperties.of(settings);
-        if (removed) {
-            EngineProperties.postponeFirstElection(properties);
-        }
-        this.tls =
-                settings.security() instanceof MutualTls files ? Optional.of(MemberTls.open(files)) : Optional.empty();
-        Parameters parameters = new TransportFactory(settings, tls, disconnected, guard).install(properties);
-        RaftServer.Builder builder = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(settings.self()))
-                .setProperties(properties)
-                .setParameters(parameters)
-                .setOption(StartupOption.RECOVER)
-                .setStateMachineRegistry(unused -> machine);
-        bootstrap.ifPresent(how -> builder.setGroup(group(settings, how)));
-        this.server = builder.build();
+        this.tls = tls;
+        this.server = server;
+        this.machine = machine;
         this.group = new GroupState(settings, server, groupId(settings));
         this.client = new EngineClient(server, groupId(settings));
-        this.members = new MemberWatch(group, client, machine.comparisons());
+        this.members = new MemberWatch(group, client, MemberRpc.of(server), machine.comparisons());
     }
 
     private static RaftGroupId groupId(RaftSettings settings) {
@@ -91,10 +73,24 @@ public final class Engine {
             Optional<Bootstrap> bootstrap,
             boolean removed)
             throws IOException {
-        Engine engine = new Engine(settings, guard, disconnected, bootstrap, removed);
+        RaftProperties properties = EngineProperties.of(settings);
+        if (removed) {
+            EngineProperties.postponeFirstElection(properties);
+        }
+        Optional<MemberTls> tls =
+                settings.security() instanceof MutualTls files ? Optional.of(MemberTls.open(files)) : Optional.empty();
+        Parameters parameters = new TransportFactory(settings, tls, disconnected, guard).install(properties);
+        RaftServer.Builder builder = RaftServer.newBuilder()
+                .setServerId(RaftPeerId.valueOf(settings.self()))
+                .setProperties(properties)
+                .setParameters(parameters)
+                .setOption(StartupOption.RECOVER)
+                .setStateMachineRegistry(unused -> guard.machine());
+        bootstrap.ifPresent(how -> builder.setGroup(group(settings, how)));
+        Engine engine = new Engine(settings, tls, builder.build(), guard.machine());
         try {
-            engine.client.addMembers(
-                    settings.others().stream().map(RaftPeers::of).toList());
+            engine.rpc()
+                    .addRaftPeers(settings.others().stream().map(RaftPeers::of).toList());
             engine.server.start();
             if (bootstrap.isPresent()) {
                 engine.group.open();
@@ -132,6 +128,10 @@ public final class Engine {
 
     public EngineClient client() {
         return client;
+    }
+
+    public MemberRpc rpc() {
+        return MemberRpc.of(server);
     }
 
     public MemberWatch members() {

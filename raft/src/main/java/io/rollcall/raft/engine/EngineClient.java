@@ -6,7 +6,6 @@ import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.MemberAnswers.Decoder;
 import io.rollcall.raft.transport.MemberCall;
 import io.rollcall.raft.transport.MemberRpc;
-import io.rollcall.raft.transport.link.MemberLink;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
@@ -124,20 +122,6 @@ public final class EngineClient {
         }
     }
 
-    /** Whether the member's process has ended. Blocks for a moment. */
-    public boolean isGone(RaftPeerId member) {
-        return rpc.findLink(member).filter(MemberLink::isGone).isPresent();
-    }
-
-    boolean isReached(RaftPeerId member) {
-        return rpc.isReached(member);
-    }
-
-    /** Whether the member is of a release that speaks gRPC only. */
-    public boolean isOlder(RaftPeerId member) {
-        return rpc.findLink(member).filter(MemberLink::isOlder).isPresent();
-    }
-
     /** Sends a request and does not wait. It fails for a member of an older release. */
     private <T> CompletableFuture<T> call(RaftPeerId to, MemberCall call, MessageLite request, Decoder<T> answer) {
         try {
@@ -194,24 +178,6 @@ public final class EngineClient {
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
     }
 
-    /** Whether this member leads others. */
-    public boolean hasFollowers() {
-        return rpc.hasFollowers();
-    }
-
-    public void tellCommitted() {
-        rpc.tellCommitted();
-    }
-
-    public void addMembers(List<RaftPeer> members) {
-        rpc.addRaftPeers(members);
-    }
-
-    /** Renews the connection to a member that does not answer. Blocks for seconds if it is of an older release. */
-    public void reconnect(RaftPeerId to) {
-        rpc.handleException(to, new IOException("it does not answer"), true);
-    }
-
     /**
      * Asks another member for the state of its group; empty if it has none. Blocks for some seconds at most.
      *
@@ -257,8 +223,8 @@ public final class EngineClient {
     private static Fingerprint fingerprintOfRefusal(RaftPeerId member, IOException failure) {
         try {
             if (failure instanceof RefusedGreetingException refused
-                    && refused.member().equals(member.toString())) {
-                return Fingerprint.read(refused.card());
+                    && refused.refusal().member().equals(member.toString())) {
+                return Fingerprint.read(refused.refusal().card());
             }
             throw failure;
         } catch (IOException none) {
@@ -285,12 +251,8 @@ public final class EngineClient {
                         request,
                         MemberCall.SET_CONFIGURATION,
                         ClientProtoUtils.toSetConfigurationRequestProto(request),
-                        EngineClient::reply,
+                        MemberAnswers::clientReply,
                         CHANGE_LIMIT);
-    }
-
-    private static RaftClientReply reply(byte[] bytes) throws IOException {
-        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes));
     }
 
     /** Asks {@code leader} to transfer its leadership. Blocks for seconds. */
@@ -303,7 +265,7 @@ public final class EngineClient {
                         request,
                         MemberCall.TRANSFER_LEADERSHIP,
                         ClientProtoUtils.toTransferLeadershipRequestProto(request),
-                        EngineClient::reply,
+                        MemberAnswers::clientReply,
                         CHANGE_LIMIT);
     }
 

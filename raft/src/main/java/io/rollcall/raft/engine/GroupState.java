@@ -66,6 +66,11 @@ public final class GroupState {
         });
     }
 
+    /** Whether this member leads and accepts writes. */
+    public boolean leads() {
+        return leader().filter(server.getId()::equals).isPresent();
+    }
+
     /** The leader, whether or not it accepts writes yet. */
     public Optional<String> leaderId() {
         return division().map(one -> one.getInfo().getLeaderId()).map(RaftPeerId::toString);

@@ -1,6 +1,7 @@
 package io.rollcall.raft.engine;
 
 import io.rollcall.raft.agreement.Fingerprint;
+import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.RequestGuard;
 import io.rollcall.raft.transport.link.Reception.Refusal;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Keeps another history out of this member's log. The engine takes equal terms and indexes for equal entries, and after
@@ -69,8 +69,7 @@ public record HistoryGuard(String self, EntryMachine machine, Divergence diverge
         if (applied < 0 || request.getPreviousLog().getIndex() > applied) {
             return;
         }
-        RaftServer.Division division = server.getDivision(
-                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+        RaftServer.Division division = MemberRpc.division(server, request.getServerRequest());
         RaftPeerId leader = RaftPeerId.valueOf(request.getServerRequest().getRequestorId());
         if (!isCurrent(division, leader, request.getLeaderTerm())) {
             return; // The engine refuses it.

@@ -5,6 +5,7 @@ import io.rollcall.raft.agreement.Comparisons;
 import io.rollcall.raft.model.GroupView.MemberView;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.transport.MemberAnswers;
+import io.rollcall.raft.transport.MemberRpc;
 import io.rollcall.raft.transport.link.FailedRequestException;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
@@ -36,6 +37,7 @@ public final class MemberWatch {
 
     private final GroupState group;
     private final EngineClient client;
+    private final MemberRpc rpc;
     private final Comparisons comparisons;
     private final Map<RaftPeerId, Watched> watched = new ConcurrentHashMap<>();
 
@@ -46,9 +48,10 @@ public final class MemberWatch {
     /** A member that has not applied this index lags by more than two checks. */
     private volatile long overdue = -1;
 
-    MemberWatch(GroupState group, EngineClient client, Comparisons comparisons) {
+    MemberWatch(GroupState group, EngineClient client, MemberRpc rpc, Comparisons comparisons) {
         this.group = group;
         this.client = client;
+        this.rpc = rpc;
         this.comparisons = comparisons;
     }
 
@@ -81,7 +84,7 @@ public final class MemberWatch {
     public void ask(long nowNanos) {
         List<RaftPeerId> others = group.members().stream()
                 .map(RaftPeer::getId)
-                .filter(id -> !client.isSelf(id) && !client.isOlder(id))
+                .filter(id -> !client.isSelf(id) && !rpc.isOlder(id))
                 .toList();
         watched.keySet().retainAll(others);
         for (RaftPeerId id : others) {
@@ -94,7 +97,7 @@ public final class MemberWatch {
                 member.askedAtNanos = nowNanos;
                 // A dead connection would delay the next election. The leader's connections have the Reconnector.
                 if (group.role() != Role.LEADER) {
-                    client.reconnect(id);
+                    rpc.reconnect(id);
                 }
             }
         }
@@ -106,7 +109,9 @@ public final class MemberWatch {
             member.answer = info != null ? answer(info, committed) : withoutRole(member.answer);
             IOException failure = info != null ? null : MemberAnswers.failure(failed);
             member.reachable = failure == null || isAnswer(failure);
-            String refusal = failure instanceof RefusedGreetingException refused ? refused.reason() : "";
+            String refusal = failure instanceof RefusedGreetingException refused
+                    ? refused.refusal().reason()
+                    : "";
             if (!refusal.isEmpty() && !refusal.equals(member.refusal)) {
                 log.warn("the connection to the Raft member {} is refused: {}", id, refusal);
             }
@@ -170,9 +175,9 @@ public final class MemberWatch {
         boolean answers = member != null && member.reachable;
         // On a slow link, the question may wait behind a snapshot whose parts the follower confirms.
         boolean follows = group.role() == Role.LEADER
-                && client.isReached(id)
+                && rpc.isReached(id)
                 && !group.silentFor(SILENCE).contains(id);
-        boolean reachable = answers || follows || client.isOlder(id);
+        boolean reachable = answers || follows || rpc.isOlder(id);
         Agreement entries = comparisons.verdict(id.toString());
         if (answer == null) {
             return new MemberView(Role.NONE, reachable, OptionalLong.empty(), entries);

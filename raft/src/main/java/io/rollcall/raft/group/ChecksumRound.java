@@ -58,7 +58,7 @@ final class ChecksumRound {
             report(member, comparisons.verdict(member));
             CompletableFuture<?> last = questions.get(member);
             RaftPeerId id = RaftPeerId.valueOf(member);
-            if ((last == null || last.isDone()) && !running.client().isOlder(id)) {
+            if ((last == null || last.isDone()) && !running.rpc().isOlder(id)) {
                 questions.put(
                         member,
                         running.client().fingerprint(id).whenComplete((theirs, failed) -> heard(running, id, theirs)));
@@ -76,7 +76,7 @@ final class ChecksumRound {
         comparisons.heard(member.toString(), theirs);
         if (comparisons.own().splitFrom(theirs).isPresent()) {
             // The greeting of the next connection fails, so the two exchange no more votes or entries.
-            running.client().reconnect(member);
+            running.rpc().reconnect(member);
         }
     }
 
@@ -93,9 +93,7 @@ final class ChecksumRound {
     /** Writes the identity if this member leads and it is due. A node without other members needs none. */
     void writeIdentity(Engine running) {
         EngineClient client = running.client();
-        if (settings.isAlone()
-                || !identityWritten.isDone()
-                || running.group().leader().filter(client::isSelf).isEmpty()) {
+        if (settings.isAlone() || !identityWritten.isDone() || !running.group().leads()) {
             return;
         }
         GroupIdentity.dueBatch(running.machine().comparisons().own().table(), newIdentity)

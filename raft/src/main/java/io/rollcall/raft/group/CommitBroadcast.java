@@ -2,7 +2,7 @@ package io.rollcall.raft.group;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.engine.Engine;
-import io.rollcall.raft.engine.EngineClient;
+import io.rollcall.raft.transport.MemberRpc;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,7 +26,7 @@ final class CommitBroadcast {
 
     /** Called by any thread after this member has applied an entry. */
     void applied() {
-        Optional<EngineClient> leading = engine.get().map(Engine::client).filter(EngineClient::hasFollowers);
+        Optional<MemberRpc> leading = engine.get().map(Engine::rpc).filter(MemberRpc::hasFollowers);
         if (leading.isPresent() && isScheduled.compareAndSet(false, true)) {
             loop.after(NEXT_ENTRY_WAIT, () -> {
                 isScheduled.set(false);

@@ -351,7 +351,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     @Override
     public void membersChanged() {
         loop.execute(() -> engine().ifPresent(running -> {
-            running.client().addMembers(running.group().members());
+            running.rpc().addRaftPeers(running.group().members());
             if (lifecycle.state() == State.JOINING) {
                 joiner.participate(running);
             }

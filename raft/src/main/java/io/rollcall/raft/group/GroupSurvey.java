@@ -69,8 +69,8 @@ public record GroupSurvey(
             } catch (GroupMismatchException another) {
                 elsewhere.add(other.id());
             } catch (RefusedGreetingException refused) {
-                silent.put(other.id(), refused.reason());
-                refusing.add(other.id() + " (" + refused.reason() + ")");
+                silent.put(other.id(), refused.refusal().reason());
+                refusing.add(other.id() + " (" + refused.refusal().reason() + ")");
             } catch (IOException | RuntimeException failed) {
                 silent.put(other.id(), reason(failed));
             }

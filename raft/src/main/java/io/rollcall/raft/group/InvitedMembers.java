@@ -65,9 +65,7 @@ public final class InvitedMembers {
 
     /** Called once a second. */
     void check(Engine running) {
-        boolean leads =
-                running.group().leader().filter(running.client()::isSelf).isPresent();
-        if (expected.isEmpty() || isAsking || !leads) {
+        if (expected.isEmpty() || isAsking || !running.group().leads()) {
             return;
         }
         if (expected.removeIf(
@@ -101,7 +99,7 @@ public final class InvitedMembers {
 
     private static boolean isWaiting(Engine running, Member member) {
         try {
-            running.client().addMembers(List.of(RaftPeers.of(member)));
+            running.rpc().addRaftPeers(List.of(RaftPeers.of(member)));
             return running.client().groupInfo(RaftPeerId.valueOf(member.id())).isPresent();
         } catch (IOException | RuntimeException absent) {
             return false;

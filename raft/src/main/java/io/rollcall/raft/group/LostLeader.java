@@ -32,7 +32,7 @@ record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
 
     private void probe(Leadership lost, int left) {
         EngineClient client = lost.running().client();
-        if (!client.isGone(lost.leader())) {
+        if (!lost.running().rpc().isGone(lost.leader())) {
             probeAgain(lost, left);
             return;
         }

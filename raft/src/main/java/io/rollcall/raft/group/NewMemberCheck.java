@@ -6,6 +6,7 @@ import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.MemberAnswers;
 import io.rollcall.raft.transport.RaftPeers;
+import io.rollcall.raft.transport.link.Reception.Refusal;
 import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.util.List;
@@ -28,15 +29,16 @@ record NewMemberCheck(Engine engine, Member member) {
     /** Why the node must not be added; empty if it may. Blocks for some seconds at most. */
     Optional<String> refusal() {
         RaftPeerId id = RaftPeerId.valueOf(member.id());
-        engine.client().addMembers(List.of(RaftPeers.of(member)));
+        engine.rpc().addRaftPeers(List.of(RaftPeers.of(member)));
         try {
             return engine.client().groupInfo(id).flatMap(info -> refusal(id, info));
         } catch (GroupMismatchException another) {
             return Optional.of(member.id() + " belongs to a group of another name: set raft.cluster as at the members,"
                     + " and start it without its old data");
         } catch (RefusedGreetingException refused) {
+            Refusal refusal = refused.refusal();
             return Optional.of(
-                    refused.member().equals(member.id()) ? ownLog(refused.reason()) : otherName(refused.member()));
+                    refusal.member().equals(member.id()) ? ownLog(refusal.reason()) : otherName(refusal.member()));
         } catch (IOException | RuntimeException failed) {
             return Optional.of(
                     "the new member does not answer at " + member.address() + " (" + GroupSurvey.reason(failed)

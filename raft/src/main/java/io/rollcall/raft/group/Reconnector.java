@@ -52,7 +52,7 @@ public final class Reconnector implements AutoCloseable {
 
     /** Renews the connection for writes after an error or a missing answer. Any thread may call. */
     public void renewForWrites(Engine running, RaftPeerId to) {
-        renew("raft-writes-" + to, PAUSE, () -> running.client().reconnect(to));
+        renew("raft-writes-" + to, PAUSE, () -> running.rpc().reconnect(to));
     }
 
     /** Checks the connections for votes and log entries. Called once a second by one thread; never blocks. */
@@ -64,8 +64,7 @@ public final class Reconnector implements AutoCloseable {
             silent.forEach(one -> renewForLog(running, one));
         }
         Map<RaftPeerId, Long> lagging = group.lagging();
-        lagging.keySet()
-                .removeIf(one -> silent.contains(one) || !running.client().isOlder(one));
+        lagging.keySet().removeIf(one -> silent.contains(one) || !running.rpc().isOlder(one));
         for (RaftPeerId stuck : stuck(lagging, nowNanos)) {
             renewForLog(running, stuck);
             // The member may have all entries while its answer was lost. Heartbeats do not ask for it, but the next
@@ -76,7 +75,7 @@ public final class Reconnector implements AutoCloseable {
     }
 
     private void renewForLog(Engine running, RaftPeerId to) {
-        renew("raft-log-" + to, SILENCE.dividedBy(2), () -> running.client().reconnect(to));
+        renew("raft-log-" + to, SILENCE.dividedBy(2), () -> running.rpc().reconnect(to));
     }
 
     /**

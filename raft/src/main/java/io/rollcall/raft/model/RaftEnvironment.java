@@ -22,14 +22,10 @@ public record RaftEnvironment(
         RandomGenerator random,
         Function<String, Optional<String>> nodes,
         HeapLimit heap) {
-    public RaftEnvironment(InstantSource clock, DiskSpace disk, RandomGenerator random) {
-        this(clock, disk, random, member -> Optional.empty(), HeapLimit.NONE);
-    }
-
     /** An environment with the real disk. */
     public static RaftEnvironment of(InstantSource clock, RandomGenerator random) {
-        return new RaftEnvironment(
-                clock, directory -> Files.getFileStore(directory).getUsableSpace(), random);
+        DiskSpace disk = directory -> Files.getFileStore(directory).getUsableSpace();
+        return new RaftEnvironment(clock, disk, random, member -> Optional.empty(), HeapLimit.NONE);
     }
 
     public RaftEnvironment withNodes(Function<String, Optional<String>> urls) {

@@ -24,7 +24,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Passes entries, snapshots and vote requests to the engine, and holds each answer back until what it confirms is on this
@@ -56,8 +55,7 @@ final class DurableAnswers {
 
     CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         // The engine's outer method would pass the request to another thread and wait for it.
-        RaftServer.Division division = server.getDivision(
-                ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+        RaftServer.Division division = MemberRpc.division(server, request.getServerRequest());
         RaftServerAsynchronousProtocol engine = (RaftServerAsynchronousProtocol) division;
         // The answer to a heartbeat confirms no entry that is not committed.
         return request.getEntriesCount() == 0

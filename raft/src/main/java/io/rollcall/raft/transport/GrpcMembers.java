@@ -53,29 +53,26 @@ public final class GrpcMembers implements AutoCloseable {
     }
 
     private GrpcFactory factory() {
-        GrpcFactory made = factory;
-        if (made == null) {
+        if (factory == null) {
             Parameters parameters = new Parameters();
             tls.ifPresent(files -> GrpcConfigKeys.TLS.setConf(parameters, files.config()));
-            made = new GrpcFactory(parameters);
-            factory = made;
+            factory = new GrpcFactory(parameters);
         }
-        return made;
+        return factory;
     }
 
     /** The engine's own transport between members. It listens on loopback, where {@link #address} is. */
     synchronized GrpcServicesImpl server() throws IOException {
-        GrpcServicesImpl started = running;
-        if (started == null) {
+        if (running == null) {
             if (closed) {
                 throw new IOException("this member stops");
             }
-            started = (GrpcServicesImpl) factory().newRaftServerRpc(server);
+            GrpcServicesImpl started = (GrpcServicesImpl) factory().newRaftServerRpc(server);
             started.addRaftPeers(members);
             started.start();
             running = started;
         }
-        return started;
+        return running;
     }
 
     InetSocketAddress address() throws IOException {
@@ -85,13 +82,12 @@ public final class GrpcMembers implements AutoCloseable {
     }
 
     synchronized RaftClientRpc client() {
-        RaftClientRpc made = client;
-        if (made == null) {
-            made = factory().newRaftClientRpc(ClientId.randomId(), server.getProperties());
+        if (client == null) {
+            RaftClientRpc made = factory().newRaftClientRpc(ClientId.randomId(), server.getProperties());
             made.addRaftPeers(members);
             client = made;
         }
-        return made;
+        return client;
     }
 
     /** Blocks for seconds if the member is silent. */

@@ -9,6 +9,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
@@ -19,10 +22,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 public final class MemberAnswers {
     private MemberAnswers() {}
 
-    /** Reads an answer. */
     @FunctionalInterface
     public interface Decoder<T> {
         T read(byte[] bytes) throws IOException;
+    }
+
+    public static RaftClientReply clientReply(byte[] bytes) throws IOException {
+        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes));
     }
 
     public static <T> CompletableFuture<T> call(

@@ -30,7 +30,6 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,17 +54,12 @@ final class MemberRequests implements LinkPort.Requests {
 
     private record Sender(RaftRpcRequestProto leader, long term, boolean isAdding) {}
 
-    MemberRequests(
-            RaftServer server,
-            MemberRpc rpc,
-            DurableAnswers durable,
-            Consumer<String> disconnected,
-            RequestGuard guard) {
-        this.durable = durable;
+    MemberRequests(RaftServer server, MemberRpc rpc, DurableAnswers durable, TransportFactory factory) {
         this.server = server;
         this.rpc = rpc;
-        this.disconnected = disconnected;
-        this.guard = guard;
+        this.durable = durable;
+        this.disconnected = factory.disconnected();
+        this.guard = factory.guard();
     }
 
     @Override
@@ -125,59 +119,44 @@ final class MemberRequests implements LinkPort.Requests {
             case INSTALL_SNAPSHOT -> send(answer, durable.install(InstallSnapshotRequestProto.parseFrom(body)));
             case READ_INDEX -> {
                 ReadIndexRequestProto request = ReadIndexRequestProto.parseFrom(body);
-                send(answer, log(request.getServerRequest()).readIndexAsync(request), reply -> reply);
+                var engine = (RaftServerAsynchronousProtocol) MemberRpc.division(server, request.getServerRequest());
+                send(answer, engine.readIndexAsync(request), reply -> reply);
             }
             case LEADER_LOST -> {
                 String leader = RaftPeerIdProto.parseFrom(body).getId().toStringUtf8();
-                send(
-                        answer,
-                        RaftRpcReplyProto.newBuilder()
-                                .setSuccess(!rpc.isCalledBy(leader))
-                                .build());
+                boolean isLost = !rpc.isCalledBy(leader);
+                send(answer, RaftRpcReplyProto.newBuilder().setSuccess(isLost).build());
             }
             case WRITE -> write(from, RaftClientRequestProto.parseFrom(body), answer);
-            case GROUP_LIST ->
-                send(
-                        answer,
-                        server.getGroupListAsync(
-                                ClientProtoUtils.toGroupListRequest(GroupListRequestProto.parseFrom(body))),
-                        ClientProtoUtils::toGroupListReplyProto);
-            case GROUP_INFO ->
-                send(
-                        answer,
-                        server.getGroupInfoAsync(
-                                ClientProtoUtils.toGroupInfoRequest(GroupInfoRequestProto.parseFrom(body))),
-                        ClientProtoUtils::toGroupInfoReplyProto);
-            case SET_CONFIGURATION ->
-                send(
-                        answer,
-                        server.setConfigurationAsync(ClientProtoUtils.toSetConfigurationRequest(
-                                SetConfigurationRequestProto.parseFrom(body))),
-                        ClientProtoUtils::toRaftClientReplyProto);
-            case TRANSFER_LEADERSHIP ->
-                send(
-                        answer,
-                        server.transferLeadershipAsync(ClientProtoUtils.toTransferLeadershipRequest(
-                                TransferLeadershipRequestProto.parseFrom(body))),
-                        ClientProtoUtils::toRaftClientReplyProto);
+            case GROUP_LIST -> {
+                var request = ClientProtoUtils.toGroupListRequest(GroupListRequestProto.parseFrom(body));
+                send(answer, server.getGroupListAsync(request), ClientProtoUtils::toGroupListReplyProto);
+            }
+            case GROUP_INFO -> {
+                var request = ClientProtoUtils.toGroupInfoRequest(GroupInfoRequestProto.parseFrom(body));
+                send(answer, server.getGroupInfoAsync(request), ClientProtoUtils::toGroupInfoReplyProto);
+            }
+            case SET_CONFIGURATION -> {
+                var request = ClientProtoUtils.toSetConfigurationRequest(SetConfigurationRequestProto.parseFrom(body));
+                send(answer, server.setConfigurationAsync(request), ClientProtoUtils::toRaftClientReplyProto);
+            }
+            case TRANSFER_LEADERSHIP -> {
+                var request =
+                        ClientProtoUtils.toTransferLeadershipRequest(TransferLeadershipRequestProto.parseFrom(body));
+                send(answer, server.transferLeadershipAsync(request), ClientProtoUtils::toRaftClientReplyProto);
+            }
         }
     }
 
     private void append(AppendEntriesRequestProto request, Answer answer) throws IOException {
-
         guard.check(request, server);
         lastSender = new Sender(request.getServerRequest(), request.getLeaderTerm(), request.getInitializing());
         send(answer, durable.append(request), reply -> reply);
     }
 
-    private RaftServerAsynchronousProtocol log(RaftRpcRequestProto request) throws IOException {
-        return (RaftServerAsynchronousProtocol) server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
-    }
-
     /** The answer brings the news that the write is committed, for which the other member waits. */
     private void write(String from, RaftClientRequestProto request, Answer answer) throws IOException {
-        RaftServer.Division division = server.getDivision(
-                ProtoUtils.toRaftGroupId(request.getRpcRequest().getRaftGroupId()));
+        RaftServer.Division division = MemberRpc.division(server, request.getRpcRequest());
         Optional<CommitNotices> commits = rpc.appender(RaftPeerId.valueOf(from)).map(EntryAppender::commits);
         commits.ifPresent(CommitNotices::writeBegins);
         CompletableFuture<?> unused = ((RaftClientAsynchronousProtocol) division)
@@ -199,8 +178,7 @@ final class MemberRequests implements LinkPort.Requests {
     /** Handles a heartbeat that needs no answer. */
     void notice(byte[] body) {
         try {
-            AppendEntriesRequestProto heartbeat = AppendEntriesRequestProto.parseFrom(body);
-            CompletableFuture<?> unused = durable.append(heartbeat);
+            CompletableFuture<?> unused = durable.append(AppendEntriesRequestProto.parseFrom(body));
         } catch (IOException | RuntimeException failed) {
             log.debug("a heartbeat was of no use; the next one follows", failed);
         }

@@ -23,7 +23,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
@@ -40,6 +39,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  * older releases know only that one, so {@link GrpcMembers} serves them. Any thread may call.
  */
 public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousProtocol {
-    private final RpcType type;
     private final RaftServer server;
     private final RaftSettings settings;
     private final Wire wire;
@@ -64,23 +63,27 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     private volatile @Nullable LinkPort port;
 
     MemberRpc(RaftServer server, TransportFactory factory) {
-        this.type = factory.getRpcType();
         this.server = server;
         this.settings = factory.settings();
         this.wire = factory.wire();
         this.guard = factory.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
         this.older = new GrpcMembers(durable.asServer(), factory.tls());
-        this.requests = new MemberRequests(server, this, durable, factory.disconnected(), guard);
+        this.requests = new MemberRequests(server, this, durable, factory);
     }
 
     public static MemberRpc of(RaftServer server) {
         return (MemberRpc) server.getServerRpc();
     }
 
+    /** The part of the engine for the group that a request names. Fails if this member is not in that group. */
+    public static RaftServer.Division division(RaftServer server, RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
+    }
+
     @Override
     public RpcType getRpcType() {
-        return type;
+        return TransportFactory.TYPE;
     }
 
     @Override
@@ -123,7 +126,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
                 guard::fingerprint);
     }
 
-    public Optional<MemberLink> findLink(RaftPeerId to) {
+    private Optional<MemberLink> findLink(RaftPeerId to) {
         return Optional.ofNullable(links.get(to));
     }
 
@@ -155,6 +158,21 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         return link != null && (link.isOpen() || link.isOlder());
     }
 
+    /** Whether the member is of a release that speaks gRPC only. */
+    public boolean isOlder(RaftPeerId member) {
+        return findLink(member).filter(MemberLink::isOlder).isPresent();
+    }
+
+    /** Whether the member's process has ended. Blocks for a moment. */
+    public boolean isGone(RaftPeerId member) {
+        return findLink(member).filter(MemberLink::isGone).isPresent();
+    }
+
+    /** Renews the connection to a member that does not answer. Blocks for seconds if it is of an older release. */
+    public void reconnect(RaftPeerId member) {
+        handleException(member, new IOException("it does not answer"), true);
+    }
+
     public boolean hasFollowers() {
         return !appenders.isEmpty();
     }
@@ -170,10 +188,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
             return older.client().sendRequestAsyncUnordered(request);
         }
         return MemberAnswers.call(
-                link,
-                MemberCall.WRITE,
-                ClientProtoUtils.toRaftClientRequestProto(request),
-                bytes -> ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(bytes)));
+                link, MemberCall.WRITE, ClientProtoUtils.toRaftClientRequestProto(request), MemberAnswers::clientReply);
     }
 
     /** A request to a member of an older release. */

@@ -35,7 +35,6 @@ final class SnapshotSender {
         this.appender = appender;
         this.link = link;
         this.rounds = rounds;
-
         this.isWanted = appender.isJoining();
     }
 

@@ -46,7 +46,6 @@ final class SnapshotTransfer implements Closeable {
     SnapshotTransfer(EntryAppender appender, MemberLink link, SnapshotInfo snapshot) throws IOException {
         this.appender = appender;
         this.link = link;
-
         this.snapshot = snapshot;
         this.file = snapshot.getFiles().get(0);
         this.reader = FileChunkReader.newInstance(

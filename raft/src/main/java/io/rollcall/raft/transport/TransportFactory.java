@@ -25,8 +25,22 @@ import org.apache.ratis.server.leader.LogAppender;
 public record TransportFactory(
         RaftSettings settings, Optional<MemberTls> tls, Consumer<String> disconnected, RequestGuard guard)
         implements ServerFactory {
-    /** The engine loads this class by its name, and the class finds this factory among the parameters. */
-    private static final RpcType TYPE = RpcType.valueOf("io.rollcall.raft.MemberRpcType");
+    private static final int GREETING_MILLIS = 5_000;
+
+    static final RpcType TYPE = new MemberRpcType();
+
+    /** The engine loads this class by its name, and the class finds the factory among the parameters. */
+    record MemberRpcType() implements RpcType {
+        @Override
+        public String name() {
+            return MemberRpcType.class.getName();
+        }
+
+        @Override
+        public RpcFactory newFactory(Parameters parameters) {
+            return parameters.getNonNull(name(), RpcFactory.class);
+        }
+    }
 
     /** Selects this transport, and returns the parameters for the engine. */
     public Parameters install(RaftProperties properties) {
@@ -38,8 +52,8 @@ public record TransportFactory(
 
     Wire wire() {
         return tls.<Wire>map(files -> new TlsWire(
-                        files.identity().keyManager(), files.trusted().trustManager()))
-                .orElseGet(PlainWire::new);
+                        files.identity().keyManager(), files.trusted().trustManager(), GREETING_MILLIS))
+                .orElseGet(() -> new PlainWire(GREETING_MILLIS));
     }
 
     @Override

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * same call id, so that the leader accepts the entry once while it remembers the id. If the entry gets into the log
  * twice nevertheless, its {@link io.rollcall.raft.entry.BatchId} identifies the duplicate. State belongs to the loop.
  */
-public final class BatchSubmitter {
+final class BatchSubmitter {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(20);
 
     /** Interval at which writes without a result are checked. A timer for each write would wake a thread each time. */
@@ -48,7 +48,7 @@ public final class BatchSubmitter {
     private final Set<Write> pending = new LinkedHashSet<>();
     private boolean isCheckScheduled;
 
-    public BatchSubmitter(Loop loop, EngineSupervisor supervisor) {
+    BatchSubmitter(Loop loop, EngineSupervisor supervisor) {
         this.loop = loop;
         this.supervisor = supervisor;
     }

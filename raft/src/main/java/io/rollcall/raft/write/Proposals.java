@@ -8,6 +8,7 @@ import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.ProposeResult.Fate;
 import io.rollcall.raft.entry.ProposeResult.NoQuorum;
 import io.rollcall.raft.entry.ProposeResult.Refused;
+import io.rollcall.raft.group.EngineSupervisor;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.StoreStatus.Counts;
 import java.time.Duration;
@@ -48,15 +49,15 @@ public final class Proposals {
     /** Random number of this run of the store, unique among all members and runs; not 0. */
     private final long proposer;
     /** Requests from other threads; bounded by {@link #MAX_PENDING}. */
-    private final Queue<Pending<ProposeResult>> arrived = new ConcurrentLinkedQueue<>();
+    private final Queue<Pending> arrived = new ConcurrentLinkedQueue<>();
 
-    private final Queue<Pending<WriteResult>> readers = new ConcurrentLinkedQueue<>();
+    private final Queue<Pending> readers = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private final ArrayDeque<Pending<ProposeResult>> queue = new ArrayDeque<>();
+    private final ArrayDeque<Pending> queue = new ArrayDeque<>();
     /** Commands of the batch in flight; empty if there is none. */
-    private List<Pending<ProposeResult>> sent = List.of();
+    private List<Pending> sent = List.of();
     /** Readers of the barrier in flight; empty if there is none. */
-    private List<Pending<WriteResult>> sentReaders = List.of();
+    private List<Pending> sentReaders = List.of();
 
     private long lastNumber;
     /** Number of pending commands that sends the next batch before the wait is over. */
@@ -72,17 +73,17 @@ public final class Proposals {
     private final AtomicLong unanswered = new AtomicLong();
     private final AtomicLong overflowed = new AtomicLong();
 
-    public Proposals(Loop loop, RaftEnvironment environment, BatchSubmitter writer) {
+    public Proposals(Loop loop, RaftEnvironment environment, EngineSupervisor supervisor) {
         this.loop = loop;
         this.clock = environment.clock();
-        this.writer = writer;
+        this.writer = new BatchSubmitter(loop, supervisor);
         long drawn = environment.random().nextLong();
         this.proposer = drawn == 0 ? 1 : drawn;
     }
 
     /** @param command the encoded command; empty for a barrier */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Pending<T>(byte[] command, long deadlineNanos, CompletableFuture<T> answer) {}
+    private record Pending(byte[] command, long deadlineNanos, CompletableFuture<ProposeResult> answer) {}
 
     /** Any thread may call. */
     public CompletableFuture<ProposeResult> propose(byte[] command, Duration within) {
@@ -94,11 +95,11 @@ public final class Proposals {
         return enqueue(arrived, command, within);
     }
 
-    /** Any thread may call. */
-    public CompletableFuture<WriteResult> barrier(Duration within) {
+    /** The answer is {@link ProposeResult.Committed} once this member has applied the barrier. Any thread may call. */
+    public CompletableFuture<ProposeResult> barrier(Duration within) {
         if (!admit()) {
             return CompletableFuture.completedFuture(
-                    new WriteResult.Failed(new NoQuorum("too many reads wait for the log already", Fate.NEVER_SENT)));
+                    new NoQuorum("too many reads wait for the log already", Fate.NEVER_SENT));
         }
         return enqueue(readers, new byte[0], within);
     }
@@ -116,8 +117,8 @@ public final class Proposals {
      * Schedules one task for all requests that arrive before it runs. Schedules none after {@link #close}, because the
      * loop may have ended.
      */
-    private <T> CompletableFuture<T> enqueue(Queue<Pending<T>> to, byte[] command, Duration within) {
-        Pending<T> request = new Pending<>(command, loop.nanos() + within.toNanos(), new CompletableFuture<>());
+    private CompletableFuture<ProposeResult> enqueue(Queue<Pending> to, byte[] command, Duration within) {
+        Pending request = new Pending(command, loop.nanos() + within.toNanos(), new CompletableFuture<>());
         to.add(request);
         if (closed) {
             refuseArrived();
@@ -138,9 +139,9 @@ public final class Proposals {
         sendBarrier();
     }
 
-    private static <T> List<T> drain(Queue<T> from) {
-        List<T> taken = new ArrayList<>();
-        for (T one = from.poll(); one != null; one = from.poll()) {
+    private static List<Pending> drain(Queue<Pending> from) {
+        List<Pending> taken = new ArrayList<>();
+        for (Pending one = from.poll(); one != null; one = from.poll()) {
             taken.add(one);
         }
         return taken;
@@ -149,14 +150,14 @@ public final class Proposals {
     /** Any thread may call. */
     private void refuseArrived() {
         answer(drain(arrived), CLOSED);
-        answer(drain(readers), new WriteResult.Failed(CLOSED));
+        answer(drain(readers), CLOSED);
     }
 
-    private <T> void answer(Collection<Pending<T>> requests, T answer) {
+    private void answer(Collection<Pending> requests, ProposeResult answer) {
         requests.forEach(request -> answer(request, answer));
     }
 
-    private <T> void answer(Pending<T> request, T answer) {
+    private void answer(Pending request, ProposeResult answer) {
         pending.decrementAndGet();
         request.answer.complete(answer);
     }
@@ -170,7 +171,7 @@ public final class Proposals {
             return;
         }
         wait.cancel();
-        List<Pending<ProposeResult>> taken = takeBatch();
+        List<Pending> taken = takeBatch();
         long sentAt = loop.nanos();
         sent = taken;
         batches.incrementAndGet();
@@ -178,7 +179,7 @@ public final class Proposals {
         byte[] batch = BatchCodec.batch(
                 new BatchId(proposer, lastNumber),
                 clock.millis(),
-                taken.stream().map(request -> request.command).toList());
+                taken.stream().map(Pending::command).toList());
         // The first command has the earliest deadline, and its answer is the answer for all.
         writer.write(batch, taken.get(0).deadlineNanos, result -> {
             sent = List.of();
@@ -202,18 +203,18 @@ public final class Proposals {
         }
     }
 
-    private List<Pending<ProposeResult>> takeBatch() {
-        List<Pending<ProposeResult>> taken = new ArrayList<>();
+    private List<Pending> takeBatch() {
+        List<Pending> taken = new ArrayList<>();
         long bytes = 0;
         while (!queue.isEmpty() && taken.size() < Batch.MAX_COMMANDS && bytes < Batch.FULL_BYTES) {
-            Pending<ProposeResult> next = queue.removeFirst();
+            Pending next = queue.removeFirst();
             taken.add(next);
             bytes += next.command.length;
         }
         return taken;
     }
 
-    private void answerBatch(List<Pending<ProposeResult>> taken, WriteResult result) {
+    private void answerBatch(List<Pending> taken, WriteResult result) {
         if (result instanceof WriteResult.Failed failed) {
             if (failed.answer() instanceof NoQuorum) {
                 unanswered.addAndGet(taken.size());
@@ -235,16 +236,27 @@ public final class Proposals {
         if (!sentReaders.isEmpty() || readers.isEmpty()) {
             return;
         }
-        List<Pending<WriteResult>> taken = drain(readers);
+        List<Pending> taken = drain(readers);
         sentReaders = taken;
         barriers.incrementAndGet();
         writer.write(BatchCodec.barrier(), taken.get(0).deadlineNanos, result -> {
             sentReaders = List.of();
-            answer(taken, result);
+            answer(taken, barrierAnswer(result));
             if (!closed) {
                 sendBarrier();
             }
         });
+    }
+
+    /** A barrier changes nothing, so its fate does not matter to the reader. */
+    private static ProposeResult barrierAnswer(WriteResult barrier) {
+        if (barrier instanceof WriteResult.Committed committed) {
+            return committed.applied()
+                    ? new ProposeResult.Committed(0, 0)
+                    : new NoQuorum("this member lags behind the others", Fate.NEVER_SENT);
+        }
+        ProposeResult failure = ((WriteResult.Failed) barrier).answer();
+        return failure instanceof NoQuorum none ? new NoQuorum(none.why(), Fate.NEVER_SENT) : failure;
     }
 
     /** Runs on the loop. The loop may end afterwards, so every pending request gets its answer now. */
@@ -252,7 +264,7 @@ public final class Proposals {
         closed = true;
         refuseArrived();
         answer(sent, new NoQuorum("this node stops; the write was on its way", Fate.UNKNOWN));
-        answer(sentReaders, new WriteResult.Failed(CLOSED));
+        answer(sentReaders, CLOSED);
         answer(queue, CLOSED);
         queue.clear();
     }

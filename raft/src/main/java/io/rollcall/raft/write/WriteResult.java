@@ -4,7 +4,7 @@ import io.rollcall.raft.entry.ProposeResult;
 import java.util.List;
 
 /** The result of writing one entry to the log. */
-public sealed interface WriteResult {
+sealed interface WriteResult {
     /** The entry is committed. This member has {@code applied} it too unless it lags behind the others. */
     record Committed(List<ProposeResult> results, boolean applied) implements WriteResult {}
 

@@ -88,11 +88,7 @@ class FailedWritesTest {
         RaftStore store = stores.leader();
         Engine before = store.engine().orElseThrow();
         EntryMachine machine = before.machine();
-        machine.getServer()
-                .join()
-                .getDivision(machine.getGroupId())
-                .getRaftLog()
-                .close();
+        Stores.server(store).getDivision(machine.getGroupId()).getRaftLog().close();
         assertThat(before.group().lagging()).isEmpty();
         machine.notifyLogFailed(new IOException("No space left on device"), null);
 

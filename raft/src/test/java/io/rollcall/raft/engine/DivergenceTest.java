@@ -20,12 +20,11 @@ import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.raft.transport.MemberCall;
 import io.rollcall.raft.transport.link.MemberLink;
-import io.rollcall.raft.transport.link.PlainWire;
+import io.rollcall.raft.transport.link.Members;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -165,11 +164,8 @@ class DivergenceTest {
 
             byte[] card =
                     member.engine().orElseThrow().machine().comparisons().own().toBytes();
-            int port = stores.members().get(0).port();
-            try (MemberLink link = new MemberLink(
-                    "n1", "n0", "127.0.0.1", port, new PlainWire(), Runnable::run, notice -> {}, () -> card)) {
-                assertThatThrownBy(() -> link.request(MemberCall.APPEND.kind(), request.toByteArray())
-                                .get(1, TimeUnit.MINUTES))
+            try (MemberLink link = Members.linkToStore(stores.members().get(0).port(), card)) {
+                assertThatThrownBy(() -> Members.answer(link.request(MemberCall.APPEND.kind(), request.toByteArray())))
                         .hasCauseInstanceOf(IOException.class);
             }
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The followers' own election timeouts are longer than any test waits. */
 @Tag("system")
 class LostLeaderTest {
-
+    @AutoClose
     private final Stores stores;
 
     LostLeaderTest(@TempDir Path directory) {
@@ -44,12 +45,10 @@ class LostLeaderTest {
 
     @Test
     void a_leader_that_has_ended_is_replaced_before_the_election_timeout() {
-        try (stores) {
-            start();
-            stores.stop("n0");
-            RaftStore next = stores.leader();
-            assertThat(committed(next, register("after")).seq()).isEqualTo(3);
-        }
+        start();
+        stores.stop("n0");
+        RaftStore next = stores.leader();
+        assertThat(committed(next, register("after")).seq()).isEqualTo(3);
     }
 
     @Test
@@ -72,7 +71,7 @@ class LostLeaderTest {
             EngineClient client = followed.running().client();
             firewall.close();
             toFollower.cut();
-            Stores.await(() -> client.isGone(followed.leader()));
+            Stores.await(() -> followed.running().rpc().isGone(followed.leader()));
 
             ManualLoop loop = new ManualLoop();
             new LostLeader(loop, follower::engine).disconnected("n0");
@@ -98,27 +97,25 @@ class LostLeaderTest {
 
     @Test
     void a_leader_that_only_lost_a_connection_goes_on() {
-        try (stores) {
-            start();
-            RaftStore follower = stores.get("n1");
-            long term = follower.status().term();
-            ManualLoop loop = new ManualLoop();
-            LostLeader watch = new LostLeader(loop, follower::engine);
+        start();
+        RaftStore follower = stores.get("n1");
+        long term = follower.status().term();
+        ManualLoop loop = new ManualLoop();
+        LostLeader watch = new LostLeader(loop, follower::engine);
 
-            watch.disconnected("n0");
-            loop.settle();
-            assertThat(loop.waiting()).isEqualTo(1);
-            loop.advance(Duration.ofSeconds(5));
-            assertThat(loop.waiting()).isZero();
-            assertThat(follower.status().role()).isEqualTo(Role.FOLLOWER);
+        watch.disconnected("n0");
+        loop.settle();
+        assertThat(loop.waiting()).isEqualTo(1);
+        loop.advance(Duration.ofSeconds(5));
+        assertThat(loop.waiting()).isZero();
+        assertThat(follower.status().role()).isEqualTo(Role.FOLLOWER);
 
-            // Only the end of the leader matters.
-            stores.stop("n2");
-            watch.disconnected("n2");
-            loop.settle();
-            assertThat(loop.waiting()).isZero();
-            committed(follower, register("after"));
-            assertThat(follower.status().term()).isEqualTo(term);
-        }
+        // Only the end of the leader matters.
+        stores.stop("n2");
+        watch.disconnected("n2");
+        loop.settle();
+        assertThat(loop.waiting()).isZero();
+        committed(follower, register("after"));
+        assertThat(follower.status().term()).isEqualTo(term);
     }
 }

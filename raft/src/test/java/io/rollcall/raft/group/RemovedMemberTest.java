@@ -9,25 +9,19 @@ import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.read.ListAppender;
+import io.rollcall.raft.RaftLogLines;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.model.Member;
-import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +35,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /**
  * The status of a member that was removed while it was down, and of one whose group has no majority, says what to do.
@@ -57,13 +50,12 @@ class RemovedMemberTest {
 
     @Test
     void a_member_that_was_removed_while_it_was_down_waits_with_the_command_and_goes_on_once_added() {
-        RaftEnvironment environment = RaftEnvironment.of(InstantSource.system(), new SecureRandom())
-                .withNodes(member -> Optional.of("http://" + member + ".example:8761"));
-        stores.with(environment).startAll();
+        stores.withNodes(member -> Optional.of("http://" + member + ".example:8761"))
+                .startAll();
         committed(stores.leader(), register("before"));
         Member member = member(stores.follower());
         stores.stop(member.id());
-        eventuallyDone(() -> stores.leader().remove(member.id()));
+        stores.change(leader -> leader.remove(member.id()));
 
         StoreStatus led = stores.leader().status();
 
@@ -89,7 +81,8 @@ class RemovedMemberTest {
                 .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
                         .isEqualTo(why));
 
-        eventuallyDone(() -> stores.leader().add(member));
+        await(() -> removed.engine().filter(Engine::isAlive).isPresent());
+        stores.change(leader -> leader.add(member));
         await(removed, State.RUNNING);
         assertThat(removed.status().why()).isEmpty();
         committed(removed, register("after"));
@@ -101,8 +94,6 @@ class RemovedMemberTest {
 
     @Test
     void a_member_that_is_removed_while_it_runs_says_so_in_one_line_and_goes_on_once_added() {
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
         // Each member reads the free space of its disk whenever it checks its engine.
         Queue<Path> checks = new ConcurrentLinkedQueue<>();
         stores.cluster("removal").withDisk(path -> {
@@ -113,9 +104,8 @@ class RemovedMemberTest {
         eventually(stores.leader(), register("before"));
         RaftStore removed = stores.follower();
         Member member = member(removed);
-        Logger log = (Logger) LoggerFactory.getLogger("io.rollcall.raft");
-        log.addAppender(logged);
-        eventuallyDone(() -> stores.leader().remove(member.id()));
+        RaftLogLines logged = new RaftLogLines();
+        stores.change(leader -> leader.remove(member.id()));
 
         await(removed, State.JOINING);
         // The engine may close after the removal. Another one then starts.
@@ -125,10 +115,9 @@ class RemovedMemberTest {
             await(() -> Collections.frequency(checks, stores.directory(member.id())) >= 2);
             return engine.isAlive();
         });
-        log.detachAppender(logged);
-        // Other tests may log at the same time.
+        logged.close();
         String group = RaftSettings.groupId("removal").toString().substring(24).toUpperCase(Locale.ROOT);
-        assertThat(logged.list.stream().map(RemovedMemberTest::text))
+        assertThat(logged.lines())
                 .filteredOn(text -> text.contains(member.address()) || text.contains(group))
                 .singleElement(STRING)
                 .startsWith("INFO")
@@ -148,11 +137,6 @@ class RemovedMemberTest {
         return stores.settings(store.status().self(), stores.members())
                 .selfMember()
                 .orElseThrow();
-    }
-
-    private static String text(ILoggingEvent event) {
-        IThrowableProxy thrown = event.getThrowableProxy();
-        return event.getLevel() + " " + event.getFormattedMessage() + (thrown == null ? "" : thrown.getMessage());
     }
 
     @Test

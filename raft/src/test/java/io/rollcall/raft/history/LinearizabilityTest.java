@@ -16,49 +16,45 @@ import org.junit.jupiter.api.Test;
 
 /** The checker accepts correct histories and finds planted errors. */
 class LinearizabilityTest {
+    private static void assertExplained(Operation... history) {
+        assertThat(Linearizability.holds(List.of(history))).isTrue();
+    }
+
+    private static void assertNoticed(Operation... history) {
+        assertThat(Linearizability.holds(List.of(history))).isFalse();
+    }
+
     @Test
     void reads_see_what_was_written_before_them() {
-        assertThat(Linearizability.holds(List.of(write(1, 2, "a"), read(3, 4, "a"), write(5, 6, "b"), read(7, 8, "b"))))
-                .isTrue();
+        assertExplained(write(1, 2, "a"), read(3, 4, "a"), write(5, 6, "b"), read(7, 8, "b"));
     }
 
     @Test
     void a_stale_read_is_noticed() {
-        assertThat(Linearizability.holds(List.of(write(1, 2, "a"), write(3, 4, "b"), read(5, 6, "a"))))
-                .isFalse();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "a"), read(3, 4, null))))
-                .isFalse();
+        assertNoticed(write(1, 2, "a"), write(3, 4, "b"), read(5, 6, "a"));
+        assertNoticed(write(1, 2, "a"), read(3, 4, null));
     }
 
     @Test
     void reads_beside_a_write_may_see_either_but_not_go_back() {
-        assertThat(Linearizability.holds(
-                        List.of(write(1, 2, "a"), write(3, 10, "b"), read(4, 5, "a"), read(6, 7, "b"))))
-                .isTrue();
-        assertThat(Linearizability.holds(
-                        List.of(write(1, 2, "a"), write(3, 10, "b"), read(4, 5, "b"), read(6, 7, "a"))))
-                .isFalse();
+        assertExplained(write(1, 2, "a"), write(3, 10, "b"), read(4, 5, "a"), read(6, 7, "b"));
+        assertNoticed(write(1, 2, "a"), write(3, 10, "b"), read(4, 5, "b"), read(6, 7, "a"));
     }
 
     @Test
     void a_write_of_unknown_outcome_may_happen_late_or_never_but_once() {
-        assertThat(Linearizability.holds(List.of(lostWrite(1, "a"), read(2, 3, null), read(4, 5, "a"))))
-                .isTrue();
-        assertThat(Linearizability.holds(List.of(lostWrite(1, "a"), read(2, 3, null), read(4, 5, null))))
-                .isTrue();
-        assertThat(Linearizability.holds(
-                        List.of(lostWrite(1, "a"), read(2, 3, "a"), write(4, 5, "b"), read(6, 7, "a"))))
-                .isFalse();
+        assertExplained(lostWrite(1, "a"), read(2, 3, null), read(4, 5, "a"));
+        assertExplained(lostWrite(1, "a"), read(2, 3, null), read(4, 5, null));
+        assertNoticed(lostWrite(1, "a"), read(2, 3, "a"), write(4, 5, "b"), read(6, 7, "a"));
     }
 
     @Test
     void a_swap_tells_what_was_held() {
         Operation swap = new Operation(3, 4, Kind.SWAP, "b", "a", Outcome.DONE);
         Operation failed = new Operation(3, 4, Kind.SWAP, "b", "a", Outcome.NOT_DONE);
-        assertThat(Linearizability.holds(List.of(write(1, 2, "a"), swap, read(5, 6, "b"))))
-                .isTrue();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "a"), failed))).isFalse();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "c"), swap))).isFalse();
+        assertExplained(write(1, 2, "a"), swap, read(5, 6, "b"));
+        assertNoticed(write(1, 2, "a"), failed);
+        assertNoticed(write(1, 2, "c"), swap);
     }
 
     @Test
@@ -66,15 +62,11 @@ class LinearizabilityTest {
         Operation cancelled = new Operation(4, 5, Kind.CANCEL, null, null, Outcome.DONE);
         Operation refused = new Operation(4, 5, Kind.SWAP, "b", "x", Outcome.NOT_DONE);
         Operation created = new Operation(6, 7, Kind.SWAP, "c", null, Outcome.DONE);
-        assertThat(Linearizability.holds(List.of(lostWrite(1, "a"), read(2, 3, null), cancelled, created)))
-                .isTrue();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "x"), lostWrite(1, "a"), refused)))
-                .isTrue();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "x"), cancelled, lostWrite(6, "a"), created)))
-                .isTrue();
-        assertThat(Linearizability.holds(List.of(cancelled, lostWrite(6, "a")))).isFalse();
-        assertThat(Linearizability.holds(List.of(write(1, 2, "x"), refused, lostWrite(6, "a"))))
-                .isFalse();
+        assertExplained(lostWrite(1, "a"), read(2, 3, null), cancelled, created);
+        assertExplained(write(1, 2, "x"), lostWrite(1, "a"), refused);
+        assertExplained(write(1, 2, "x"), cancelled, lostWrite(6, "a"), created);
+        assertNoticed(cancelled, lostWrite(6, "a"));
+        assertNoticed(write(1, 2, "x"), refused, lostWrite(6, "a"));
     }
 
     @Test

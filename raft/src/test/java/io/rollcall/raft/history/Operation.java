@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param invoked time of the request
  * @param returned time of the answer; {@link Long#MAX_VALUE} if there was none, or if it left the outcome unknown
- * @param kind kind of the operation
  * @param value the value written, or the result of a read; null if the key had no value
  * @param expected the value that a swap expected
- * @param outcome the outcome as the client knows it
  */
 public record Operation(
         long invoked, long returned, Kind kind, @Nullable String value, @Nullable String expected, Outcome outcome) {

@@ -2,7 +2,6 @@ package io.rollcall.raft.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.raft.processes.Processes.Status;
 import io.rollcall.testkit.TcpProxy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -194,7 +193,7 @@ final class HistoryRun {
         }
         trickle(50, () -> hasLeader(processes.ids()));
         trickle(20, () -> recording.firstChangeAfter(struck).isPresent());
-        trickle(20, this::areAllRunning);
+        trickle(20, processes::areAllRunning);
     }
 
     private void hangDisk(String leader, List<String> followers) {
@@ -250,13 +249,7 @@ final class HistoryRun {
     }
 
     private boolean hasLeader(List<String> some) {
-        return some.stream()
-                .anyMatch(id -> processes.status(id).filter(Status::leads).isPresent());
-    }
-
-    private boolean areAllRunning() {
-        return processes.ids().stream()
-                .allMatch(id -> processes.status(id).filter(Status::isRunning).isPresent());
+        return processes.findLeader(some).isPresent();
     }
 
     /** Reads every key at every member, because the final values must fit the history too. */

@@ -128,7 +128,6 @@ class KillsTest {
     private void check() {
         writers.forEach(KeyWriter::pause);
         try {
-
             processes.startAll();
             for (String id : processes.ids()) {
                 Processes.await().until(() -> !Objects.equals(processes.ask(id, "read w0-0"), "fail"));

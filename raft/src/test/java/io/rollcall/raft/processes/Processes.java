@@ -181,12 +181,12 @@ final class Processes implements AutoCloseable {
     /** Starts the members that do not run, and waits until all of them are ready. */
     void startAll() {
         startMissing();
-        awaitAllRunning();
+        await().until(this::areAllRunning);
     }
 
-    void awaitAllRunning() {
-        await().until(() -> ids().stream()
-                .allMatch(id -> status(id).filter(Status::isRunning).isPresent()));
+    boolean areAllRunning() {
+        return ids().stream()
+                .allMatch(id -> status(id).filter(Status::isRunning).isPresent());
     }
 
     static ConditionFactory await() {
@@ -309,12 +309,13 @@ final class Processes implements AutoCloseable {
 
     /** Waits until one of these members leads. */
     String leaderAmong(List<String> some) {
-        return await().until(
-                        () -> some.stream()
-                                .filter(id -> status(id).filter(Status::leads).isPresent())
-                                .findFirst(),
-                        Optional::isPresent)
-                .orElseThrow();
+        return await().until(() -> findLeader(some), Optional::isPresent).orElseThrow();
+    }
+
+    Optional<String> findLeader(List<String> some) {
+        return some.stream()
+                .filter(id -> status(id).filter(Status::leads).isPresent())
+                .findFirst();
     }
 
     @Override

@@ -12,12 +12,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,17 +27,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 @Tag("system")
 class DurableAnswersTest {
+    @AutoClose
     private final BareFollower follower;
+
     private final DurableAnswers answers;
 
     DurableAnswersTest(@TempDir Path directory) throws IOException {
         follower = new BareFollower(directory);
         answers = new DurableAnswers(follower.server, follower.group);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        follower.close();
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(long term, long first, long last) throws IOException {
@@ -94,6 +92,19 @@ class DurableAnswersTest {
         CompletableFuture<?> unused = follower.append(follower.entries(1, 0, 0));
 
         assertThatThrownBy(() -> append(1, 0, 0).join()).hasRootCauseMessage("entry 0 is not on the disk");
+    }
+
+    @Test
+    void a_member_that_could_not_take_a_part_of_the_log_takes_the_next() throws IOException {
+        append(1, 0, 0).join();
+        AppendEntriesRequestProto.Builder outdated = follower.entries(1, 1, 1);
+        outdated.getEntriesBuilder(0).setTerm(0);
+        assertThatThrownBy(() -> answers.append(outdated.build()).join()).hasStackTraceContaining("term");
+
+        answers.append(follower.entries(1, 1, 2).setLeaderCommit(2).build()).join();
+
+        assertThat(follower.log().getFlushIndex()).isEqualTo(2);
+        Eventually.until("all is applied", () -> follower.division.getInfo().getLastAppliedIndex() == 2);
     }
 
     @Test

@@ -7,12 +7,9 @@ import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
 import io.rollcall.raft.engine.Engine;
-import io.rollcall.raft.entry.Command;
-import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.StoreStatus.State;
@@ -27,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
@@ -91,8 +87,7 @@ class MemberCatchUpTest {
     /** Writes 1.4 MB, which take longer over the slow link than any fixed time limit of the engine. */
     private static long writeMuch(RaftStore leader) {
         for (int i = 0; i < 7; i++) {
-            Instance large = Stores.instance("i" + i).withMetadata(Map.of("padding", "x".repeat(200_000)));
-            eventually(leader, Command.register(large, Expected.ANYTHING));
+            eventually(leader, register("i" + i, "x".repeat(200_000)));
         }
         return leader.status().seq();
     }
@@ -159,7 +154,7 @@ class MemberCatchUpTest {
         Engine follower = stores.get("n1").engine().orElseThrow();
         Eventually.until(
                 "n1 has had a heartbeat", () -> follower.group().leaderId().isPresent());
-        MemberRpc rpc = MemberRpc.of(Stores.server(leader));
+        MemberRpc rpc = leader.engine().orElseThrow().rpc();
         EntryAppender appender = rpc.appender(RaftPeerId.valueOf("n1")).orElseThrow();
         appender.stopAsync().join();
         Eventually.until("n0 is silent", () -> follower.group().leaderSilence().toMillis() > 600);
@@ -206,9 +201,8 @@ class MemberCatchUpTest {
             Member wrong = new Member("n3", "127.0.0.1", nowhere.port());
             CompletableFuture<Throwable> refusal =
                     CompletableFuture.supplyAsync(() -> failureOfAdding(wrong), task -> new Thread(task).start());
-            Eventually.until("the leader calls the wrong address", () -> leader.engine()
-                    .map(engine -> MemberRpc.of(engine.machine().getServer().join()))
-                    .flatMap(rpc -> rpc.appender(RaftPeerId.valueOf("n3")))
+            MemberRpc rpc = leader.engine().orElseThrow().rpc();
+            Eventually.until("the leader calls the wrong address", () -> rpc.appender(RaftPeerId.valueOf("n3"))
                     .isPresent());
             assertThat(failureOfAdding(wrong)).isInstanceOf(ReconfigurationInProgressException.class);
             Eventually.until("the leader gives up", () -> {

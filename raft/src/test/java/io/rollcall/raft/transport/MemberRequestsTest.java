@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport;
 
+import static io.rollcall.raft.transport.link.Members.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,11 +10,9 @@ import io.rollcall.raft.entry.TableDigest;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.link.FailedRequestException;
 import io.rollcall.raft.transport.link.MemberLink;
-import io.rollcall.raft.transport.link.PlainWire;
+import io.rollcall.raft.transport.link.Members;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +28,7 @@ class MemberRequestsTest {
         try (Stores stores = new Stores(directory, 3)) {
             stores.start("n0");
             int port = stores.members().get(0).port();
-            try (MemberLink link = new MemberLink(
-                    "n1", "n0", "127.0.0.1", port, new PlainWire(), Runnable::run, notice -> {}, EMPTY::toBytes)) {
+            try (MemberLink link = Members.linkToStore(port, EMPTY.toBytes())) {
                 Eventually.until("its port is open", () -> link.open()
                         .handle((opened, failure) -> failure == null)
                         .get());
@@ -48,9 +46,5 @@ class MemberRequestsTest {
                 assertThat(link.isOpen()).isTrue();
             }
         }
-    }
-
-    private static byte[] answer(CompletableFuture<byte[]> request) throws Exception {
-        return request.get(1, TimeUnit.MINUTES);
     }
 }

@@ -12,7 +12,7 @@ import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.raft.transport.link.LinkPort;
-import io.rollcall.raft.transport.link.PlainWire;
+import io.rollcall.raft.transport.link.Members;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,15 +66,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RatisAssumptionsTest {
     @Nested
     class Follower {
+        @AutoClose
         private final BareFollower follower;
 
         Follower(@TempDir Path directory) throws IOException {
             follower = new BareFollower(directory);
-        }
-
-        @AfterEach
-        void close() throws IOException {
-            follower.close();
         }
 
         private AppendEntriesReplyProto answer(AppendEntriesRequestProto.Builder request) throws IOException {
@@ -307,7 +303,7 @@ class RatisAssumptionsTest {
             };
             InetSocketAddress address = new InetSocketAddress(
                     InetAddress.getLoopbackAddress(), stores.members().get(1).port());
-            LinkPort port = LinkPort.open(address, new PlainWire(), voter, () -> address);
+            LinkPort port = LinkPort.open(address, Members.PLAIN, voter, () -> address);
             try (port) {
                 stores.start("n0");
                 assertThat(written.get()).contains("votedFor=n0", "term=" + term.get());

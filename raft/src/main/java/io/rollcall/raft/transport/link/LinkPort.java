@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
 public final class LinkPort implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(LinkPort.class);
 
-    /** For each read until the greeting is complete. */
-    private static final int GREETING_MILLIS = 5_000;
-
     /** From a failed connection to the next one. */
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -128,7 +125,7 @@ public final class LinkPort implements Closeable {
         try (socket) {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.setSoTimeout(GREETING_MILLIS);
+            socket.setSoTimeout(wire.greetingMillis());
             Accepted accepted = wire.accept(socket);
             if (accepted instanceof Accepted.Older first) {
                 callers.isOlder(socket);

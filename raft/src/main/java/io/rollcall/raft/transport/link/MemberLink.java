@@ -32,9 +32,6 @@ public final class MemberLink implements Closeable {
     /** Interval at which a member that spoke gRPC is greeted again. It may have a newer release by then. */
     private static final Duration NEXT_GREETING = Duration.ofSeconds(10);
 
-    /** For the handshakes. Afterwards, a connection may be silent. */
-    private static final int GREETING_MILLIS = 5_000;
-
     private final String self;
     private final String name;
     private final Wire wire;
@@ -288,7 +285,7 @@ public final class MemberLink implements Closeable {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
             socket.connect(resolved(to), CONNECT_MILLIS);
-            socket.setSoTimeout(GREETING_MILLIS);
+            socket.setSoTimeout(wire.greetingMillis());
             Socket called = wire.call(socket, to.getHostString(), to.getPort());
             Greeting.call(called.getInputStream(), called.getOutputStream(), self, name, card.get());
             socket.setSoTimeout(0);

@@ -6,28 +6,15 @@ import java.io.IOException;
 public final class RefusedGreetingException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final String member;
-    private final String reason;
-    private final byte[] card;
+    private final transient Reception.Refusal refusal;
 
     RefusedGreetingException(Reception.Refusal refusal) {
         super(refusal.reason());
-        this.member = refusal.member();
-        this.reason = refusal.reason();
-        this.card = refusal.card();
+        this.refusal = refusal;
     }
 
-    /** Id of the member that answered, which may be another than the wanted one. */
-    public String member() {
-        return member;
-    }
-
-    public String reason() {
-        return reason;
-    }
-
-    /** The card of that member. */
-    public byte[] card() {
-        return card.clone();
+    /** Its member may be another than the wanted one. */
+    public Reception.Refusal refusal() {
+        return refusal;
     }
 }

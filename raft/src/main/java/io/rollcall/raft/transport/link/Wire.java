@@ -5,13 +5,15 @@ import java.net.Socket;
 
 /** How a connection is protected. */
 public sealed interface Wire permits PlainWire, TlsWire {
+    /** Time limit of each read until the greeting is complete. Afterwards, a connection may be silent. */
+    int greetingMillis();
+
     /** Makes the first handshake of the caller. */
     Socket call(Socket connected, String host, int port) throws IOException;
 
     /** Reads as much as is needed to recognize the protocol of a caller. */
     Accepted accept(Socket accepted) throws IOException;
 
-    /** An accepted connection. */
     sealed interface Accepted {
         /** A member that speaks this protocol up to {@code version}. The rest of its greeting comes next. */
         record Member(Socket socket, int version) implements Accepted {}

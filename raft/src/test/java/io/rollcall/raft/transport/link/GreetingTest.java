@@ -49,9 +49,9 @@ class GreetingTest {
     void a_caller_names_the_wanted_member_and_learns_who_refuses() {
         assertThatThrownBy(() -> Greeting.call(from(REFUSAL), sent, "a", "b", bytes("A")))
                 .isInstanceOfSatisfying(RefusedGreetingException.class, refused -> {
-                    assertThat(refused.member()).isEqualTo("c");
-                    assertThat(refused.reason()).isEqualTo("not b");
-                    assertThat(refused.card()).isEqualTo(bytes("C"));
+                    assertThat(refused.refusal().member()).isEqualTo("c");
+                    assertThat(refused.refusal().reason()).isEqualTo("not b");
+                    assertThat(refused.refusal().card()).isEqualTo(bytes("C"));
                 });
 
         assertThat(sent.toByteArray()).isEqualTo(bytes("RCRAFT\0\2\1a" + "\0\1b" + "\0\1A"));

@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport.link;
 
+import static io.rollcall.raft.transport.link.Members.answer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,12 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class LinkPortTest {
+    @AutoClose
     private final Members members = new Members();
-
-    @AfterEach
-    void close() throws Exception {
-        members.close();
-    }
 
     /** Waits until the other side has closed the connection. Fails if it sends anything before. */
     private static void assertClosed(Socket socket) throws IOException {
@@ -41,6 +38,19 @@ class LinkPortTest {
             return; // The other side had not read everything.
         }
         assertThat(next).isEqualTo(-1);
+    }
+
+    private static LinkConnection asking(LinkConnection caller) {
+        caller.add(new Message(0, 1, new byte[3]));
+        caller.flush();
+        return caller;
+    }
+
+    /** The port counts a member after it has answered its greeting, so this waits for the answer to a request. */
+    private LinkConnection served(LinkPort port, String id) throws IOException {
+        LinkConnection caller = asking(members.greet(port.number(), id));
+        assertThat(caller.read().body()).hasSize(3);
+        return caller;
     }
 
     @ParameterizedTest
@@ -62,7 +72,7 @@ class LinkPortTest {
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(LinkConnection.HEADER).putInt(length).array());
         assertClosed(socket);
-        assertThat(other.request(0, new byte[7]).get(1, TimeUnit.MINUTES)).hasSize(7);
+        assertThat(answer(other.request(0, new byte[7]))).hasSize(7);
     }
 
     @Test
@@ -72,30 +82,27 @@ class LinkPortTest {
         for (int i = 0; i < 2 * Callers.MAX_NEW; i++) {
             members.connect(port.number());
         }
-        assertThat(members.link(port.number()).request(0, new byte[7]).get(1, TimeUnit.MINUTES))
-                .hasSize(7);
+        // First, so that the queue of the operating system has room again.
         assertClosed(first);
+        assertThat(answer(members.link(port.number()).request(0, new byte[7]))).hasSize(7);
     }
 
     @Test
     void there_is_a_limit_for_the_number_of_members() throws Exception {
         LinkPort port = members.port(Members.ECHO);
         for (int i = 0; i < Callers.MAX_MEMBERS; i++) {
-            members.greet(port.number(), "m" + i);
+            served(port, "m" + i);
         }
         LinkConnection tooMany = members.greet(port.number(), "n1");
         assertThatThrownBy(tooMany::read).isInstanceOf(IOException.class);
-        LinkConnection again = members.greet(port.number(), "m7");
-        again.add(new Message(0, 1, new byte[3]));
-        again.flush();
-        assertThat(again.read().body()).hasSize(3);
+        served(port, "m7");
     }
 
     @Test
     void a_new_connection_of_a_member_replaces_its_last_one() throws Exception {
         LinkPort port = members.port(Members.ECHO);
-        LinkConnection dead = members.greet(port.number(), "n3");
-        members.greet(port.number(), "n3");
+        LinkConnection dead = served(port, "n3");
+        served(port, "n3");
         assertThatThrownBy(dead::read).isInstanceOf(IOException.class);
     }
 
@@ -110,9 +117,7 @@ class LinkPortTest {
         });
         try {
             for (int i = 0; i < Callers.MAX_THREADS; i++) {
-                LinkConnection caller = members.greet(port.number(), "n1");
-                caller.add(new Message(0, 1, new byte[0]));
-                caller.flush();
+                asking(members.greet(port.number(), "n1"));
                 handled.acquire();
             }
             LinkConnection tooMany = members.greet(port.number(), "n1");
@@ -121,9 +126,7 @@ class LinkPortTest {
             disk.cancel(false);
         }
         Eventually.until("the member is served again", () -> {
-            LinkConnection again = members.greet(port.number(), "n1");
-            again.add(new Message(0, 1, new byte[0]));
-            again.flush();
+            asking(members.greet(port.number(), "n1"));
             return handled.tryAcquire(1, TimeUnit.SECONDS);
         });
     }
@@ -165,19 +168,16 @@ class LinkPortTest {
             }
             answer.send(body);
         });
-        LinkConnection first = members.greet(port.number(), "n3");
-        first.add(new Message(0, 1, new byte[0]));
-        first.flush();
+        LinkConnection first = asking(members.greet(port.number(), "n3"));
         assertThatThrownBy(first::read).isInstanceOf(IOException.class);
-        assertThat(members.link(port.number()).request(0, new byte[7]).get(1, TimeUnit.MINUTES))
-                .hasSize(7);
+        assertThat(answer(members.link(port.number()).request(0, new byte[7]))).hasSize(7);
     }
 
     @Test
     void a_connection_that_begins_like_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
         byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
         try (ServerSocket grpc = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            LinkPort port = members.port(new PlainWire(), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+            LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
             Socket older = members.connect(port.number());
             older.getOutputStream().write(preface);
             try (Socket passedOn = grpc.accept()) {

@@ -1,5 +1,6 @@
 package io.rollcall.raft.transport.link;
 
+import static io.rollcall.raft.transport.link.Members.answer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,27 +22,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class MemberLinkTest {
+    @AutoClose
     private final Members members = new Members();
-
-    @AfterEach
-    void close() throws Exception {
-        members.close();
-    }
 
     private static byte[] bytes(int length, int seed) {
         byte[] made = new byte[length];
         Arrays.fill(made, (byte) seed);
         return made;
-    }
-
-    private static byte[] answer(CompletableFuture<byte[]> request) throws Exception {
-        return request.get(1, TimeUnit.MINUTES);
     }
 
     @Test
@@ -74,7 +67,7 @@ class MemberLinkTest {
                         members.writers))
                 .toList();
         for (CompletableFuture<?> thread : threads) {
-            thread.get(1, TimeUnit.MINUTES);
+            answer(thread);
         }
     }
 
@@ -155,7 +148,7 @@ class MemberLinkTest {
             Socket accepted = members.closing(silent.accept());
             accepted.getInputStream().readNBytes(Greeting.LENGTH);
             Members.answerGreeting(accepted);
-            opened.get(1, TimeUnit.MINUTES);
+            answer(opened);
 
             // Much more than the operating system keeps for both sockets.
             List<CompletableFuture<byte[]>> requests = IntStream.range(0, 1_000)
@@ -204,7 +197,7 @@ class MemberLinkTest {
             CompletableFuture<Void> opened =
                     members.link(closing.getLocalPort()).open();
             closing.accept().close();
-            assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES))
+            assertThatThrownBy(() -> answer(opened))
                     .cause()
                     .hasMessage("it closed the connection: does only one of both members use TLS?");
         }

@@ -2,6 +2,7 @@ package io.rollcall.raft.transport.link;
 
 import io.rollcall.raft.transport.link.LinkPort.OlderMembers;
 import io.rollcall.raft.transport.link.LinkPort.Requests;
+import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,12 +10,19 @@ import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /** Opens ports and links on loopback, and closes them all. */
-final class Members implements AutoCloseable {
+public final class Members implements AutoCloseable {
+    /** A busy machine may outlast the product's limit for a greeting. */
+    static final int PATIENCE_MILLIS = (int) Eventually.PATIENCE.toMillis();
+
+    public static final Wire PLAIN = new PlainWire(PATIENCE_MILLIS);
+
     static final Requests ECHO = (from, kind, body, answer) -> answer.send(body);
 
     /** For tests without a member of an older release. */
@@ -38,7 +46,7 @@ final class Members implements AutoCloseable {
     }
 
     LinkPort port(Requests requests) throws IOException {
-        return port(new PlainWire(), requests, NO_OLDER);
+        return port(PLAIN, requests, NO_OLDER);
     }
 
     MemberLink link(Wire wire, int port) {
@@ -46,14 +54,14 @@ final class Members implements AutoCloseable {
     }
 
     MemberLink link(int port) {
-        return link(new PlainWire(), port);
+        return link(PLAIN, port);
     }
 
-    /** Connects without a greeting. Reads fail after half a minute. */
+    /** Connects without a greeting. */
     Socket connect(int port) throws IOException {
         Socket socket = closing(new Socket());
         socket.connect(loopback(port));
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(PATIENCE_MILLIS);
         return socket;
     }
 
@@ -67,6 +75,15 @@ final class Members implements AutoCloseable {
     /** Answers the rest of a greeting as a member that knows only version 1. */
     static void answerGreeting(Socket caller) throws IOException {
         Greeting.answer(caller.getInputStream(), caller.getOutputStream(), 1, new Reception() {});
+    }
+
+    /** A link from n1 to the member n0 of a real store. */
+    public static MemberLink linkToStore(int port, byte[] card) {
+        return new MemberLink("n1", "n0", "127.0.0.1", port, PLAIN, Runnable::run, notice -> {}, () -> card);
+    }
+
+    public static <T> T answer(CompletableFuture<T> request) throws Exception {
+        return request.get(1, TimeUnit.MINUTES);
     }
 
     static InetSocketAddress loopback(int port) {

@@ -1,13 +1,12 @@
 package io.rollcall.raft.transport.link;
 
+import static io.rollcall.raft.transport.link.Members.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
+import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
@@ -23,12 +22,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class TlsWireTest {
@@ -37,6 +35,8 @@ class TlsWireTest {
 
     private static TestIdentity ours;
     private static TestIdentity strange;
+
+    @AutoClose
     private final Members members = new Members();
 
     @BeforeAll
@@ -45,15 +45,11 @@ class TlsWireTest {
         strange = TestIdentity.create(folder, "strange");
     }
 
-    @AfterEach
-    void close() throws Exception {
-        members.close();
-    }
-
     private static TlsWire wire(TestIdentity identity, TestIdentity trusted) throws Exception {
         return new TlsWire(
                 IdentityFiles.open(identity.key(), identity.certificate()).keyManager(),
-                TrustedFile.open(trusted.certificate()).trustManager());
+                TrustedFile.open(trusted.certificate()).trustManager(),
+                Members.PATIENCE_MILLIS);
     }
 
     private LinkPort port() throws Exception {
@@ -67,17 +63,13 @@ class TlsWireTest {
                 .mapToObj(i -> link.request(0, new byte[i * 1_000]))
                 .toList();
         for (int i = 0; i < 100; i++) {
-            assertThat(answers.get(i).get(1, TimeUnit.MINUTES)).hasSize(i * 1_000);
+            assertThat(answer(answers.get(i))).hasSize(i * 1_000);
         }
     }
 
     @Test
     void a_certificate_of_another_authority_is_refused_and_the_log_says_so() throws Exception {
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.start();
-        Logger log = (Logger) LoggerFactory.getLogger(LinkPort.class);
-        log.addAppender(logged);
-        try {
+        try (RaftLogLines logged = new RaftLogLines()) {
             int port = port().number();
             assertRefused(
                     members.link(wire(strange, ours), port),
@@ -90,27 +82,22 @@ class TlsWireTest {
                     SSLException.class,
                     logged,
                     "it refuses the certificate of this member");
-        } finally {
-            log.detachAppender(logged);
         }
     }
 
     /** Connects until the port logs the reason, as members do. The alert that names it may be lost with its connection. */
     private static void assertRefused(
-            MemberLink link, Class<? extends Throwable> cause, ListAppender<ILoggingEvent> logged, String reason) {
+            MemberLink link, Class<? extends Throwable> cause, RaftLogLines logged, String reason) {
         Eventually.asserted(() -> {
-            CompletableFuture<byte[]> refused = link.request(0, new byte[3]);
-            assertThatThrownBy(() -> refused.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(cause);
-            assertThat(List.copyOf(logged.list))
-                    .extracting(ILoggingEvent::getFormattedMessage)
-                    .anyMatch(line -> line.contains(reason));
+            assertThatThrownBy(() -> answer(link.request(0, new byte[3]))).hasCauseInstanceOf(cause);
+            assertThat(logged.lines()).anyMatch(line -> line.contains(reason));
         });
     }
 
     @Test
     void the_error_of_a_member_without_tls_names_a_possible_reason() throws Exception {
         CompletableFuture<Void> opened = members.link(port().number()).open();
-        assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES)).hasMessageContaining("does only one of both members");
+        assertThatThrownBy(() -> answer(opened)).hasMessageContaining("does only one of both members");
     }
 
     @Test
@@ -122,10 +109,10 @@ class TlsWireTest {
             Socket accepted = members.closing(silent.accept());
             Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
             Members.answerGreeting(secured);
-            opened.get(1, TimeUnit.MINUTES);
+            answer(opened);
             CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
             link.close();
-            assertThatThrownBy(() -> request.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(IOException.class);
+            assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
         }
     }
 
@@ -146,7 +133,7 @@ class TlsWireTest {
             SSLSocket accepted = (SSLSocket) members.closing(older.accept());
             speak(accepted, "h2");
             accepted.startHandshake();
-            assertThatThrownBy(() -> opened.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(OlderMemberException.class);
+            assertThatThrownBy(() -> answer(opened)).hasCauseInstanceOf(OlderMemberException.class);
         }
     }
 
@@ -177,7 +164,7 @@ class TlsWireTest {
             SSLSocket passedOn = (SSLSocket) members.closing(grpc.accept());
             speak(passedOn, "h2");
             passedOn.startHandshake();
-            handshake.get(1, TimeUnit.MINUTES);
+            answer(handshake);
             assertThat(older.getApplicationProtocol()).isEqualTo("h2");
         }
     }
