@@ -10,13 +10,12 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerLink;
 import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.peer.PeerTransport;
-import io.rollcall.replication.peer.RenewalForwarder;
 import io.rollcall.replication.peer.WriteSender;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -54,6 +52,7 @@ public final class PeerReplicator {
     private static final Duration FINISH_POLL = Duration.ofMillis(10);
 
     private final Replica replica;
+    private final ReplicaParts parts;
     private final Loop loop;
     private final RandomGenerator random;
     private final ReplicatorSettings settings;
@@ -68,20 +67,25 @@ public final class PeerReplicator {
     private volatile boolean configured;
     private volatile List<ClusterView.Peer> peers = List.of();
 
-    /** {@code delivery} reports whether this node has notified its watchers. It must return quickly. */
+    /**
+     * @param delivery reports whether this node has notified its watchers. It must return quickly
+     * @param acknowledged called on the loop, for each write and peer, with the nanoseconds since this node accepted it
+     */
     public PeerReplicator(
             Replica replica,
             PeerTransport transport,
             Loop loop,
             RandomGenerator random,
             ReplicatorSettings settings,
-            Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
+            Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery,
+            LongConsumer acknowledged) {
         this.replica = replica;
+        this.parts = replica.parts();
         this.loop = loop;
         this.random = random;
         this.settings = settings;
         this.links = new PeerLinks(replica, transport, loop, random, settings.outboxBound());
-        this.writes = new WriteSender(replica, links, loop, settings.outboxAwayAfter());
+        this.writes = new WriteSender(replica, links, loop, settings.outboxAwayAfter(), acknowledged);
         this.synchronizer = new Synchronizer(replica, links, loop, settings.syncTimeout());
         this.antiEntropy = new AntiEntropy(replica, links, loop);
         this.requests = new PeerRequestHandler(replica, links, synchronizer, loop, settings.partBytes(), delivery);
@@ -91,36 +95,40 @@ public final class PeerReplicator {
                 writes.offer(write);
             }
         });
-        replica.protocol()
-                .onForward(new RenewalForwarder(links, loop, settings.forwardTimeout(), this::homeAnswered)::offer);
-        replica.protocol().onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
+        RenewalForwarder renewals = new RenewalForwarder(this, links, loop, settings.forwardTimeout());
+        parts.lock.run(() -> {
+            parts.takeovers.onForward(renewals::offer);
+            parts.claims.onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
+        });
     }
 
     /** Acts on the home's answer to a forwarded renewal; null if there is none. */
-    private void homeAnswered(InstanceKey key, @Nullable Result answer) {
+    void homeAnswered(InstanceKey key, @Nullable Result answer) {
         if (answer instanceof Result.Renewed) {
             replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
         } else if (answer instanceof Result.NotFound) {
             // 404: the peer lacks the instance, or has an older one. It gets the full registration.
             replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
-            replica.protocol().takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
+            parts.lock.run(() -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN));
         } else if (answer instanceof Result.Conflict conflict) {
             // 409: the peer has a newer copy, which replaces the one here.
             replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            replica.protocol().pullBack(key, conflict.held());
+            parts.lock.run(() -> {
+                parts.merger.merge(conflict.held());
+                parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
+            });
         } else {
-            replica.protocol().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
+            parts.lock.run(() -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED));
         }
     }
 
     private void claim(NodeId home, PeerRequest.Claims claims) {
-        PeerLink link = links.to(home.name());
-        if (link == null || !link.isAnswering() || links.isStopped()) {
-            replica.protocol().claimsEnded(home, claims, null);
-            return;
+        PeerLink link = links.answering(home);
+        if (link == null) {
+            parts.lock.run(() -> parts.claims.ended(home, claims, null));
+        } else {
+            links.send(link, claims, answer -> parts.lock.run(() -> parts.claims.ended(home, claims, answer)));
         }
-        links.sendOptional(link, claims, answer -> replica.protocol()
-                .claimsEnded(home, claims, answer == null ? null : (PeerAnswer.Verdicts) answer.message()));
     }
 
     /** Starts the first sync and the regular rounds. Call {@link #peers} first if there are any peers. */
@@ -216,30 +224,13 @@ public final class PeerReplicator {
     }
 
     /**
-     * Asks every peer whether it has notified its watchers. A peer that is not answering is not asked but still appears
-     * in the result, because it may have watchers that this node does not know.
+     * Sends a request to every peer. A peer that is not answering is not asked but still appears in the result, because
+     * it may have watchers that this node does not know.
      *
      * @param whenAll called on the loop with each peer's answer by node name; empty for a peer that did not answer
      */
-    public void queryDelivery(
-            PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
-        askAll(PeerAnswer.Watching.class, (link, whenDone) -> links.send(link, query, whenDone), whenAll);
-    }
-
-    /** Same as {@link #queryDelivery}, for an operator's question. A peer of an earlier release gives no answer. */
-    public void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
-        askAll(PeerAnswer.Insight.class, (link, whenDone) -> links.sendOptional(link, inquiry, whenDone), whenAll);
-    }
-
-    /** Sets the function that answers the inquiries of peers, on the threads that receive them. */
-    public void onInquiry(UnaryOperator<String> answerer) {
-        requests.onInquiry(answerer);
-    }
-
-    private <A extends PeerAnswer> void askAll(
-            Class<A> type,
-            BiConsumer<PeerLink, Consumer<@Nullable FromPeer<PeerAnswer>>> send,
-            Consumer<Map<String, Optional<A>>> whenAll) {
+    public <A extends PeerAnswer> void askAll(
+            PeerRequest request, Class<A> type, Consumer<Map<String, Optional<A>>> whenAll) {
         loop.execute(() -> {
             TreeMap<String, Optional<A>> answers = new TreeMap<>();
             links.matching(link -> link.isPeer() && !link.isAnswering())
@@ -251,7 +242,7 @@ public final class PeerReplicator {
             }
             AtomicInteger open = new AtomicInteger(answering.size());
             for (PeerLink link : answering) {
-                send.accept(link, answer -> {
+                links.send(link, request, answer -> {
                     answers.put(link.name(), Optional.ofNullable(answer).map(from -> type.cast(from.message())));
                     if (open.decrementAndGet() == 0) {
                         whenAll.accept(answers);
@@ -261,12 +252,9 @@ public final class PeerReplicator {
         });
     }
 
-    /**
-     * Sets the listener for acknowledged writes. It is called on the loop, for each write and peer, with the nanoseconds
-     * since this node accepted the write.
-     */
-    public void onAcknowledged(LongConsumer listener) {
-        writes.onAcknowledged(listener);
+    /** Sets the function that answers the inquiries of peers, on the threads that receive them. */
+    public void onInquiry(UnaryOperator<String> answerer) {
+        requests.onInquiry(answerer);
     }
 
     /** Brings the links in {@link #view} up to date, which are otherwise as old as the last round. Then runs the task on the loop. */

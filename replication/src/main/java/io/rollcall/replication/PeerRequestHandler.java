@@ -7,6 +7,7 @@ import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
@@ -24,6 +25,7 @@ final class PeerRequestHandler {
     private static final Duration ON_THEIR_WAY = Duration.ofMillis(300);
 
     private final Replica replica;
+    private final ReplicaParts parts;
     private final DistroProtocol distro;
     private final PeerLinks links;
     private final Synchronizer synchronizer;
@@ -40,6 +42,7 @@ final class PeerRequestHandler {
             int partBytes,
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
         this.replica = replica;
+        this.parts = replica.parts();
         this.distro = new DistroProtocol(replica);
         this.links = links;
         this.synchronizer = synchronizer;
@@ -72,8 +75,8 @@ final class PeerRequestHandler {
             }
             case BUCKETS -> distro.list((PeerRequest.Buckets) request);
             case REPAIR -> distro.repair((PeerRequest.Repair) request);
-            case FORWARD -> replica.protocol().forwarded(sender, (PeerRequest.Forward) request);
-            case CLAIM -> replica.protocol().claimed(sender, (PeerRequest.Claims) request);
+            case FORWARD -> parts.lock.call(() -> parts.takeovers.renew(sender, (PeerRequest.Forward) request));
+            case CLAIM -> parts.lock.call(() -> parts.claims.judge(sender, (PeerRequest.Claims) request));
             case INQUIRY -> new PeerAnswer.Insight(inquiries.apply(((PeerRequest.Inquiry) request).question()));
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
         };

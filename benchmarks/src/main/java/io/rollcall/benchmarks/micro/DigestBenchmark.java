@@ -31,7 +31,7 @@ public class DigestBenchmark extends MicroBenchmark {
             before.add(record(instance.key(), encoded, 1));
             after.add(record(instance.key(), encoded, 2));
         }
-        before.forEach(digest::add);
+        before.forEach(record -> digest.replaced(null, record));
     }
 
     @Benchmark
@@ -40,8 +40,7 @@ public class DigestBenchmark extends MicroBenchmark {
             turn = 0;
             back = !back;
         }
-        digest.remove((back ? after : before).get(turn));
-        digest.add((back ? before : after).get(turn));
+        digest.replaced((back ? after : before).get(turn), (back ? before : after).get(turn));
         return digest.root();
     }
 }

@@ -17,7 +17,6 @@ import io.rollcall.replication.wire.PeerRequest;
  */
 public record DigestRound(DistroProtocol mine, boolean drillsDown) {
 
-    /** The next step of the round. */
     public sealed interface Step {
         /** Send this request to the peer. */
         record Ask(PeerRequest request) implements Step {}
@@ -32,7 +31,6 @@ public record DigestRound(DistroProtocol mine, boolean drillsDown) {
         }
     }
 
-    /** Returns the first request. */
     public PeerRequest open() {
         PeerAnswer.Root root = mine.root();
         return new PeerRequest.Digest(root.key(), root.root());

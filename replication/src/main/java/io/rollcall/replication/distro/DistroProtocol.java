@@ -1,6 +1,7 @@
 package io.rollcall.replication.distro;
 
 import io.rollcall.replication.record.DigestKey;
+import io.rollcall.replication.record.DigestTable;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.Replica;
@@ -14,12 +15,14 @@ import java.util.Collection;
 public final class DistroProtocol {
     private final ReplicaLock lock;
     private final ReplicaParts parts;
+    private final DigestTable digest;
     private final PullSource pulls;
     private final Reconciler reconciler;
 
     public DistroProtocol(Replica replica) {
         parts = replica.parts();
         lock = parts.lock;
+        digest = parts.state.digest();
         pulls = new PullSource(parts.state, parts.silentHomes, parts.coverage, parts.identity, replica.shortfall());
         reconciler = new Reconciler(parts.state, parts.coverage, parts.merger, parts.streams);
     }
@@ -31,7 +34,7 @@ public final class DistroProtocol {
 
     /** Returns the sum over all live records, to start or answer a digest round. */
     public PeerAnswer.Root root() {
-        return lock.call(() -> reconciler.root());
+        return lock.call(() -> new PeerAnswer.Root(digest.key(), digest.root()));
     }
 
     /** Adopts the peer's digest key if it is the smaller one, so that all nodes end up with the same key. */
@@ -40,7 +43,7 @@ public final class DistroProtocol {
     }
 
     public PeerRequest.Buckets buckets() {
-        return lock.call(() -> reconciler.buckets());
+        return lock.call(() -> new PeerRequest.Buckets(digest.key(), digest.sums()));
     }
 
     /** Lists the records of the buckets whose sums differ from the peer's. */

@@ -38,14 +38,6 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
     /** Approximate size in bytes of the records in one message; a node that has just started may lack everything. */
     private static final int SENT_AT_ONCE = 2 << 20;
 
-    PeerAnswer.Root root() {
-        return new PeerAnswer.Root(state.digest().key(), state.digest().root());
-    }
-
-    PeerRequest.Buckets buckets() {
-        return new PeerRequest.Buckets(state.digest().key(), state.digest().sums());
-    }
-
     /** Lists the buckets whose sums differ from the peer's; none if the sums were computed with another key. */
     PeerAnswer.Listing list(PeerRequest.Buckets theirs) {
         state.agreeOnDigestKey(theirs.key());
@@ -103,7 +95,7 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
             }
         }
         for (Listed other : listed.values()) {
-            if (isLive(other)) {
+            if (other.isLive()) {
                 boolean deletedHere = coverage.covers(other.name().key(), other.dot());
                 state.count(deletedHere ? ReplicationCounter.REPAIR_DROPPED : ReplicationCounter.REPAIR_MISSING);
                 (deletedHere ? absent : wanted).add(other.name());
@@ -129,21 +121,15 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
 
     /** Whether the peer had this live record, and holds an older tombstone in its place. */
     private boolean isGoneThere(RegistryRecord mine, Listed other, Vector theirs) {
-        return mine.isLive() && !isLive(other) && order(mine, other) > 0 && isCovered(theirs, mine);
+        return mine.isLive() && !other.isLive() && order(mine, other) > 0 && isCovered(theirs, mine);
     }
 
     /** Whether this node had the peer's live record, and holds an older tombstone in its place. */
     private boolean isGoneHere(Listed other, RegistryRecord mine) {
-        return isLive(other)
+        return other.isLive()
                 && !mine.isLive()
                 && order(mine, other) < 0
                 && coverage.covers(other.name().key(), other.dot());
-    }
-
-    private static boolean isLive(Listed record) {
-        return record instanceof Listed.OfInstance instance
-                ? !instance.version().tombstone()
-                : ((Listed.OfOverride) record).status() != null;
     }
 
     private void decide(

@@ -11,9 +11,4 @@ import java.time.Duration;
  */
 public record EurekaPeerSettings(Duration batchDelay, int bound, int mostInstances) {
     public static final EurekaPeerSettings DEFAULT = new EurekaPeerSettings(Duration.ofMillis(500), 10_000, 1_000_000);
-
-    /** Returns these settings with other values for the two that can be configured. */
-    public EurekaPeerSettings with(Duration newBatchDelay, int newMostInstances) {
-        return new EurekaPeerSettings(newBatchDelay, bound, newMostInstances);
-    }
 }

@@ -6,6 +6,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.ClientChange;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,7 +26,6 @@ public final class EurekaPeers {
     private static final Logger log = LoggerFactory.getLogger(EurekaPeers.class);
 
     private static final Duration ROUND = Duration.ofMillis(500);
-    private static final Duration FINISH_POLL = Duration.ofMillis(20);
     /** Limit of client changes that wait for the loop: a few seconds of traffic of a large registry. */
     private static final int MAX_QUEUED_CHANGES = 200_000;
 
@@ -67,17 +67,16 @@ public final class EurekaPeers {
     public void finish(Runnable whenDone) {
         loop.execute(() -> {
             pump();
-            peers.values().forEach(peer -> peer.sender.hurry());
-            finished(whenDone);
+            Set<PeerAddress> unsent = new HashSet<>(peers.keySet());
+            if (unsent.isEmpty()) {
+                whenDone.run();
+            }
+            peers.forEach((address, peer) -> peer.sender.finish(() -> {
+                if (unsent.remove(address) && unsent.isEmpty()) {
+                    whenDone.run();
+                }
+            }));
         });
-    }
-
-    private void finished(Runnable whenDone) {
-        if (peers.values().stream().allMatch(peer -> peer.sender.isIdle())) {
-            whenDone.run();
-        } else if (!stopped) {
-            loop.after(FINISH_POLL, () -> finished(whenDone));
-        }
     }
 
     public void stop() {
@@ -162,11 +161,6 @@ public final class EurekaPeers {
         views = peers.values().stream()
                 .map(peer -> peer.sender.view(peer.comparison.view()))
                 .toList();
-    }
-
-    /** Counts the instances known only through Eureka servers, which takes milliseconds for a large registry. */
-    public int knownOnlyThroughThem() {
-        return replica.leases().renewedOnlyByEurekaPeers();
     }
 
     /** Whether a full comparison with any server has ever succeeded. Then this node has their instances. */

@@ -56,7 +56,9 @@ final class EurekaSender {
     private long nextPump = Long.MAX_VALUE;
     private long notBefore = Long.MIN_VALUE;
     private boolean stopped;
-    private boolean urgent;
+    /** Set at shutdown. */
+    private @Nullable Runnable whenIdle;
+
     private long nextItemLog = Long.MIN_VALUE;
 
     EurekaSender(
@@ -110,8 +112,11 @@ final class EurekaSender {
             return;
         }
         long now = loop.nanos();
-        long due = queue.due(now, urgent ? 0 : batchDelay);
+        long due = queue.due(now, whenIdle == null ? batchDelay : 0);
         if (due == Long.MAX_VALUE) {
+            if (whenIdle != null) {
+                whenIdle.run();
+            }
             return;
         }
         long at = Math.max(due, notBefore);
@@ -216,14 +221,10 @@ final class EurekaSender {
         }
     }
 
-    /** Sends all queued changes without waiting for a full batch. Used at shutdown. */
-    void hurry() {
-        urgent = true;
+    /** Sends all queued changes without waiting for a full batch, and runs {@code then} whenever none is left. */
+    void finish(Runnable then) {
+        whenIdle = then;
         pump();
-    }
-
-    boolean isIdle() {
-        return inFlight == null && queue.size() == 0;
     }
 
     void stop() {

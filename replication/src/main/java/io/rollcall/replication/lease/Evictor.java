@@ -94,13 +94,12 @@ public final class Evictor {
                 true, first.getValue().sinceMillis(), where + first.getValue().reason(), held, List.of());
     }
 
-    /** Releases the held leases of some namespaces on an operator's request: the next tick evicts them. */
-    public void release(Predicate<Namespace> which) {
-        namespaces.forEach((namespace, each) -> {
-            if (which.test(namespace)) {
-                each.release();
-            }
-        });
+    /** Releases the held leases of a namespace on an operator's request: the next tick evicts them. */
+    public void release(Namespace namespace) {
+        NamespaceEvictor evictor = namespaces.get(namespace);
+        if (evictor != null) {
+            evictor.release();
+        }
     }
 
     /** The protection of all namespaces together. */

@@ -1,10 +1,9 @@
 package io.rollcall.replication.lease;
 
 import io.rollcall.client.model.InstanceKey;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +15,7 @@ import org.jspecify.annotations.Nullable;
  * returns false, so no client receives a success for an instance that is being evicted.
  */
 public final class Lease {
-    private static final VarHandle RENEWED_AT;
-
-    static {
-        try {
-            RENEWED_AT = MethodHandles.lookup().findVarHandle(Lease.class, "renewedAt", long.class);
-        } catch (ReflectiveOperationException impossible) {
-            throw new ExceptionInInitializerError(impossible);
-        }
-    }
+    private static final AtomicLongFieldUpdater<Lease> STATE = AtomicLongFieldUpdater.newUpdater(Lease.class, "state");
 
     private final InstanceKey key;
     private final long durationNanos;
@@ -32,8 +23,8 @@ public final class Lease {
     private final long registeredAtMillis;
     private final long serviceUpAtMillis;
 
-    @SuppressWarnings("UnusedVariable") // accessed through RENEWED_AT
-    private volatile long renewedAt;
+    /** The last renewal; after the lease has ended, its bitwise complement, which is negative. */
+    private volatile long state;
 
     /** Whether this node is the instance's home. Written only by the owner of the book. */
     private volatile boolean home;
@@ -65,7 +56,7 @@ public final class Lease {
         this.key = key;
         this.durationNanos = durationNanos;
         this.renewalSeconds = renewalSeconds;
-        this.renewedAt = now;
+        this.state = now;
         this.registeredAtMillis = registeredAtMillis;
         this.serviceUpAtMillis = serviceUpAtMillis;
     }
@@ -194,13 +185,8 @@ public final class Lease {
      * Last renewal here by the {@link ActiveClock}, 0 if never; up to one duration later with Eureka's doubled leases.
      */
     public long renewedAt() {
-        long seen = state();
+        long seen = state;
         return seen < 0 ? ~seen : seen;
-    }
-
-    /** The last renewal; after the lease has ended, its bitwise complement, which is negative. */
-    private long state() {
-        return (long) RENEWED_AT.getOpaque(this);
     }
 
     /** Returns false if the lease has ended. */
@@ -209,11 +195,11 @@ public final class Lease {
             return true;
         }
         while (true) {
-            long seen = state();
+            long seen = state;
             if (seen < 0) {
                 return false;
             }
-            if (seen >= now || RENEWED_AT.compareAndSet(this, seen, now)) {
+            if (seen >= now || STATE.compareAndSet(this, seen, now)) {
                 return true;
             }
         }
@@ -225,14 +211,14 @@ public final class Lease {
             return false;
         }
         while (true) {
-            long seen = state();
+            long seen = state;
             if (seen < 0) {
                 return true;
             }
             if (seen + durationNanos > now) {
                 return false;
             }
-            if (RENEWED_AT.compareAndSet(this, seen, ~seen)) {
+            if (STATE.compareAndSet(this, seen, ~seen)) {
                 return true;
             }
         }

@@ -71,12 +71,6 @@ public final class LeaseBook {
         return leases.values();
     }
 
-    public Lease start(InstanceKey key, LeaseTerms terms, long now, long registeredAtMillis, long serviceUpAtMillis) {
-        Lease lease = create(key, terms, now, registeredAtMillis, serviceUpAtMillis);
-        adopt(lease);
-        return lease;
-    }
-
     /** Creates a lease that this book does not contain. {@code heardAt} is 0 if no request arrived here. */
     public Lease create(
             InstanceKey key, LeaseTerms terms, long heardAt, long registeredAtMillis, long serviceUpAtMillis) {

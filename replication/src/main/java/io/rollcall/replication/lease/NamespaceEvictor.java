@@ -115,7 +115,6 @@ final class NamespaceEvictor {
                 && overdue.stream().anyMatch(lease -> now - lastTooMany < lease.renewalWithinNanos());
     }
 
-    /** Releases the held leases on an operator's request: the next tick evicts them. */
     void release() {
         released = protection.active();
     }

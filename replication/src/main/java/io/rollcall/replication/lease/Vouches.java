@@ -137,17 +137,9 @@ public final class Vouches {
         return Math.max(Math.max(vouchedAt(home) + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
     }
 
-    public long aliveAt(NodeId home) {
-        Home known = homes.get(home);
-        return known == null ? 0 : known.aliveAt;
-    }
-
     public boolean isAlive(NodeId home, long now, Duration limit) {
-        return now - aliveAt(home) <= limit.toNanos();
-    }
-
-    public boolean isFormerIncarnation(NodeId home) {
-        return newest(home.name()) > home.incarnation();
+        Home known = homes.get(home);
+        return now - (known == null ? 0 : known.aliveAt) <= limit.toNanos();
     }
 
     /** The latest known incarnation of a name, 0 if none. */

@@ -44,7 +44,7 @@ public final class Outbox {
 
     private final Map<RecordName, Long> places = new HashMap<>();
     private TreeMap<Long, Write> inFlight = new TreeMap<>();
-    private Set<InstanceKey> inFull = new HashSet<>();
+    private final Set<InstanceKey> inFull = new HashSet<>();
     private OutboxItem.@Nullable Summary summary;
     private long summarySeq;
     private boolean summaryInFlight;
@@ -99,20 +99,11 @@ public final class Outbox {
         drop();
     }
 
-    /** Puts a write at the position where its key already waits, otherwise at {@code seq}. */
+    /** Puts a write where its key already waits, otherwise at {@code seq}. Returns whether its key was new. */
     private boolean place(long seq, Write write) {
-        RecordName name = RecordName.of(write.record());
-        Long taken = places.get(name);
-        if (taken == null) {
-            waiting.put(seq, write);
-            places.put(name, seq);
-            return true;
-        }
-        Write older = waiting.get(taken);
-        boolean known = write.sameContent() && older != null && older.sameContent();
-        long acceptedAt = older == null ? write.acceptedAt() : older.acceptedAt();
-        waiting.put(taken, new Write(write.record(), known, acceptedAt));
-        return false;
+        long position = places.computeIfAbsent(RecordName.of(write.record()), first -> seq);
+        waiting.merge(position, write, Write::replacedBy);
+        return position == seq;
     }
 
     /** Adds a summary that counts the writes up to {@code ownSeq}. One that still waits is kept: it is sent sooner. */
@@ -236,14 +227,9 @@ public final class Outbox {
         land();
         summary = null;
         back.forEach((seq, write) -> {
-            RecordName name = RecordName.of(write.record());
-            Long newer = places.remove(name);
-            Write then = newer == null ? write : waiting.remove(newer);
-            boolean known = newer == null || (then != null && then.sameContent() && write.sameContent());
-            waiting.put(
-                    seq,
-                    then == null ? write : new Write(then.record(), known && then.sameContent(), write.acceptedAt()));
-            places.put(name, seq);
+            Long later = places.put(RecordName.of(write.record()), seq);
+            Write newer = later == null ? null : waiting.remove(later);
+            waiting.put(seq, newer == null ? write : write.replacedBy(newer));
         });
         return now - stuckSince;
     }
@@ -259,7 +245,7 @@ public final class Outbox {
         busy = false;
         summaryInFlight = false;
         inFlight = new TreeMap<>();
-        inFull = new HashSet<>();
+        inFull.clear();
     }
 
     /** Discards all writes; the peer detects the gap and pulls. Returns whether there were any. */
@@ -273,7 +259,7 @@ public final class Outbox {
         places.clear();
         summary = null;
         inFlight = new TreeMap<>();
-        inFull = new HashSet<>();
+        inFull.clear();
         sent = offered;
         sending = offered;
         return held;
@@ -285,5 +271,9 @@ public final class Outbox {
      * @param sameContent see {@code OwnWrite}
      * @param acceptedAt when this node accepted it, or an older write of its key that it replaced, in the loop's nanoseconds
      */
-    record Write(RegistryRecord record, boolean sameContent, long acceptedAt) {}
+    record Write(RegistryRecord record, boolean sameContent, long acceptedAt) {
+        private Write replacedBy(Write newer) {
+            return new Write(newer.record, sameContent && newer.sameContent, acceptedAt);
+        }
+    }
 }

@@ -101,6 +101,12 @@ public final class PeerLinks {
         return found;
     }
 
+    /** Returns the link to a node if that answers, and this node still sends. */
+    public @Nullable PeerLink answering(NodeId node) {
+        PeerLink link = to(node.name());
+        return link != null && link.isAnswering() && !stopped ? link : null;
+    }
+
     List<PeerLink> forSummary() {
         long now = loop.nanos();
         List<PeerLink> all =
@@ -151,31 +157,17 @@ public final class PeerLinks {
             // Decoded outside the loop, which may still be merging the previous part.
             Decoded decoded = decode(kind, reply);
             loop.execute(() -> {
-                FromPeer<PeerAnswer> answer = process(link, kind, reply, decoded);
+                if (reply instanceof PeerReply.Answered answered) {
+                    link.received(kind, answered.answer().length);
+                }
+                // Earlier releases do not know these two kinds, so a failure says nothing about the link.
+                if (kind != PeerRequest.Kind.CLAIM && kind != PeerRequest.Kind.INQUIRY) {
+                    update(link, kind, reply, decoded);
+                }
                 // Always called: a pull or digest round that never ended would block all later ones.
-                whenDone.accept(isConfigured(link) ? answer : null);
+                whenDone.accept(isConfigured(link) ? decoded.answer : null);
             });
         });
-    }
-
-    /**
-     * Sends a request that earlier releases do not know. A failure therefore does not change the state of the link.
-     * {@code whenDone} runs on the loop, with the answer, or null if there is none.
-     */
-    public void sendOptional(PeerLink link, PeerRequest request, Consumer<@Nullable FromPeer<PeerAnswer>> whenDone) {
-        PeerRequest.Kind kind = request.kind();
-        byte[] bytes = PeerCodec.encode(replica.self(), request);
-        link.sent(kind, bytes.length);
-        transport.send(
-                link.address,
-                kind,
-                bytes,
-                reply -> loop.execute(() -> {
-                    if (reply instanceof PeerReply.Answered answered) {
-                        link.received(kind, answered.answer().length);
-                    }
-                    whenDone.accept(decode(kind, reply).answer);
-                }));
     }
 
     /** Either an answer, or why there is none that can be used. */
@@ -195,26 +187,20 @@ public final class PeerLinks {
         }
     }
 
-    private @Nullable FromPeer<PeerAnswer> process(
-            PeerLink link, PeerRequest.Kind kind, PeerReply reply, Decoded decoded) {
+    private void update(PeerLink link, PeerRequest.Kind kind, PeerReply reply, Decoded decoded) {
         if (reply instanceof PeerReply.Failed failure) {
             reportLoss(link, failure.loss());
             failed(link, kind, failure.why(), Duration.ZERO);
-            return null;
+            return;
         }
         link.replied();
         if (reply instanceof PeerReply.Busy busy) {
             failed(link, kind, "it is busy: " + busy.why(), busy.retryAfter());
-            return null;
-        }
-        link.received(kind, ((PeerReply.Answered) reply).answer().length);
-        FromPeer<PeerAnswer> answer = decoded.answer;
-        if (answer == null) {
+        } else if (decoded.answer == null) {
             failed(link, kind, decoded.failure, Duration.ZERO);
         } else {
-            answered(link, answer);
+            answered(link, decoded.answer);
         }
-        return answer;
     }
 
     private void reportLoss(PeerLink link, PeerReply.Loss loss) {

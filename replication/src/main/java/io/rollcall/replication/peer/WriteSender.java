@@ -27,20 +27,18 @@ public final class WriteSender {
     private final PeerLinks links;
     private final Loop loop;
     private final Duration outboxAwayAfter;
+    private final LongConsumer acknowledged;
     private final ConcurrentLinkedQueue<Outbox.Write> written = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
-    private volatile LongConsumer acknowledged = nanos -> {};
 
     /** @param outboxAwayAfter how long a peer may take no writes before its outbox is dropped */
-    public WriteSender(Replica replica, PeerLinks links, Loop loop, Duration outboxAwayAfter) {
+    public WriteSender(
+            Replica replica, PeerLinks links, Loop loop, Duration outboxAwayAfter, LongConsumer acknowledged) {
         this.replica = replica;
         this.links = links;
         this.loop = loop;
         this.outboxAwayAfter = outboxAwayAfter;
-    }
-
-    public void onAcknowledged(LongConsumer listener) {
-        acknowledged = listener;
+        this.acknowledged = acknowledged;
     }
 
     /** Queues a write. Called in the order of the writes, by any thread. */

@@ -1,6 +1,5 @@
 package io.rollcall.replication.record;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -45,29 +44,16 @@ public final class DigestTable implements RecordTable.Observer {
 
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
-        if (before != null) {
-            remove(before);
-        }
-        if (now != null) {
-            add(now);
-        }
+        add(before, -1);
+        add(now, 1);
     }
 
-    public void add(RegistryRecord record) {
-        if (record.isLive()) {
-            change(record.key(), hash(record));
+    private void add(@Nullable RegistryRecord record, int sign) {
+        if (record != null && record.isLive()) {
+            long hash = sign * hash(record);
+            sums[Bucket.of(record.key())] += hash;
+            root += hash;
         }
-    }
-
-    public void remove(RegistryRecord record) {
-        if (record.isLive()) {
-            change(record.key(), -hash(record));
-        }
-    }
-
-    private void change(InstanceKey of, long by) {
-        sums[Bucket.of(of)] += by;
-        root += by;
     }
 
     /** Computes the sums of all stored records again with another key. */
@@ -75,7 +61,7 @@ public final class DigestTable implements RecordTable.Observer {
         key = newKey;
         root = 0;
         Arrays.fill(sums, 0);
-        held.forEach(this::add);
+        held.forEach(record -> add(record, 1));
     }
 
     public DigestKey key() {

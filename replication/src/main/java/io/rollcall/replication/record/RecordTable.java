@@ -161,10 +161,8 @@ public final class RecordTable {
      * node that has not merged the record by now needs a full copy, because no later write contains the deletion.
      */
     public void remove(RegistryRecord record) {
-        boolean held = record instanceof InstanceRecord
-                ? instances.get(Bucket.of(record.key())).remove(record.key(), record)
-                : overrides.get(Bucket.of(record.key())).remove(record.key(), record);
-        if (held) {
+        var buckets = record instanceof InstanceRecord ? instances : overrides;
+        if (buckets.get(Bucket.of(record.key())).remove(record.key(), record)) {
             WriterStream stream = stream(record.dot().writer());
             stream.remove(record);
             stream.raiseFloor(record.dot().seq());

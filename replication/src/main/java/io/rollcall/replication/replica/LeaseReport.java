@@ -64,7 +64,7 @@ public final class LeaseReport {
         return lease.isRenewedOnlyByEurekaPeers(state.now());
     }
 
-    /** Counts the listed instances whose renewals reach this node only through Eureka servers. */
+    /** Counts the listed instances whose renewals reach this node only through Eureka servers. It examines all. */
     public int renewedOnlyByEurekaPeers() {
         long now = state.now();
         return (int) state.live().allListed().stream()

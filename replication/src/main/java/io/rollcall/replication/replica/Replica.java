@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time; its
- * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the
- * {@code PeerReplicator} does.
+ * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the {@code PeerReplicator} does.
  *
  * <p>This class is the facade of the {@link ReplicaParts}, and guards them by one lock. The lock determines the order of
  * this node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home,
@@ -260,7 +259,7 @@ public final class Replica {
      * only newer content counts. Persistent keys are ignored.
      */
     public EurekaReconciliation.Result compare(RegisteredInstance theirs) {
-        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> parts.eureka.compare(theirs));
+        return lock.call(() -> parts.eureka.compare(theirs));
     }
 
     // Time
@@ -284,17 +283,12 @@ public final class Replica {
         parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
         parts.expiry.collectTombstones(parts.admission.longTombstoneBytes());
         parts.coverage.tick();
-        parts.forwarding.tick();
+        parts.takeovers.tick();
         parts.cluster.tick();
         parts.identity.tick();
     }
 
-    /** Releases everything that self-preservation holds; the next tick removes or hides it. */
-    public void releaseProtection() {
-        lock.run(() -> parts.preservation.release());
-    }
-
-    /** Releases the expired leases that self-preservation holds in one namespace. */
+    /** Releases the expired leases that self-preservation holds in one namespace; the next tick evicts them. */
     public void releaseProtection(Namespace namespace) {
         lock.run(() -> parts.preservation.release(namespace));
     }

@@ -60,10 +60,10 @@ public final class ReplicaParts {
     public final NodeIdentity identity;
     public final RecordMerger merger;
     public final PeerStreams streams;
+    public final TakeoverRules takeovers;
+    public final ReplacementClaims claims;
     final Shortfall shortfall;
     final ClusterStatus cluster;
-    final TakeoverRules forwarding;
-    final ReplacementClaims claims;
     final SelfPreservation preservation;
 
     // Requests of clients
@@ -106,13 +106,13 @@ public final class ReplicaParts {
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
         merger = new RecordMerger(state, publisher, writer, coverage, identity);
         streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
-        forwarding = new TakeoverRules(state, publisher, writer, silentHomes, cluster, identity, merger);
+        takeovers = new TakeoverRules(state, publisher, writer, silentHomes, cluster, identity);
         claims = new ReplacementClaims(state, cluster);
-        Evictor evictor = new Evictor(leases, settings.selfPreservation(), forwarding::isClientWaiting);
+        Evictor evictor = new Evictor(leases, settings.selfPreservation(), takeovers::isClientWaiting);
         HeldInstances held = new HeldInstances(state, writer, evictor, claims);
         preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
 
-        renewals = new Renewals(state, writer, identity, forwarding, notifier);
+        renewals = new Renewals(state, writer, identity, takeovers, notifier);
         clients = new ClientOperations(
                 state, publisher, writer, identity, cluster, renewals, notifier, new IgnoredAddresses(state));
         notes = new Notes(state, publisher, writer, identity);

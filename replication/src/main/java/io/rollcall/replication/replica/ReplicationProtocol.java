@@ -1,25 +1,20 @@
 package io.rollcall.replication.replica;
 
-import io.rollcall.client.model.InstanceKey;
-import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.state.RecordWriter;
-import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.Cursor;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerRequest;
 import java.util.Collection;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the {@link Replica} with the other nodes: supplies the writes, renewals and summaries to send, and processes
+ * Connects the {@link Replica} with the other nodes: supplies the writes and summaries to send, and processes
  * the messages that arrive. Any thread may call any method; each takes the replica's lock.
  */
 public final class ReplicationProtocol {
@@ -50,41 +45,6 @@ public final class ReplicationProtocol {
     /** Sets the listener for own writes, called in order before the operation returns. It must return quickly. */
     public void onWrite(Consumer<RecordWriter.OwnWrite> listener) {
         lock.run(() -> parts.writer.onWrite(listener));
-    }
-
-    /** Sets the receiver of records that were renewed here but have another home. It must return quickly. */
-    public void onForward(Consumer<InstanceRecord> forwarder) {
-        lock.run(() -> parts.forwarding.onForward(forwarder));
-    }
-
-    /** Becomes the home of an instance that renews here. That write replicates its full registration. */
-    public void takeOver(InstanceKey key, ReplicationCounter why) {
-        lock.run(() -> parts.forwarding.takeOver(key, why));
-    }
-
-    /** Merges the home's newer copy of an instance, and then takes the instance over. */
-    public void pullBack(InstanceKey key, InstanceRecord newer) {
-        lock.run(() -> parts.forwarding.pullBack(key, newer));
-    }
-
-    /** Renews the instances that a peer forwards because this node is their home. */
-    public PeerAnswer.Forwarded forwarded(NodeId sender, PeerRequest.Forward forward) {
-        return lock.call(() -> parts.forwarding.renew(sender, forward));
-    }
-
-    /** Sets the receiver of claims for another home. It must return quickly, and end each with {@link #claimsEnded}. */
-    public void onClaims(BiConsumer<NodeId, PeerRequest.Claims> sender) {
-        lock.run(() -> parts.claims.onClaims(sender));
-    }
-
-    /** Processes the answer of a home to claims of this node. Null for no answer. */
-    public void claimsEnded(NodeId home, PeerRequest.Claims asked, PeerAnswer.@Nullable Verdicts answer) {
-        lock.run(() -> parts.claims.ended(home, asked, answer));
-    }
-
-    /** Decides which instances of this node count as replacements of those that a peer holds. */
-    public PeerAnswer.Verdicts claimed(NodeId sender, PeerRequest.Claims asked) {
-        return lock.call(() -> parts.claims.judge(sender, asked));
     }
 
     /** Counts another round of summaries, in which each peer receives {@link #summary()}. */

@@ -13,6 +13,10 @@ public sealed interface Listed {
 
     Dot dot();
 
+    default boolean isLive() {
+        return this instanceof OfInstance instance ? !instance.version.tombstone() : ((OfOverride) this).status != null;
+    }
+
     void write(MessageWriter out) throws IOException;
 
     static Listed read(MessageReader in) throws IOException {

@@ -250,7 +250,6 @@ final class MessageWriter implements Closeable {
 
     /** Encodes each sum in eight bytes. Hashes use all 64 bits, so numbers of variable length would be longer. */
     MessageWriter sums(List<Long> sums) throws IOException {
-
         ByteBuffer bytes = ByteBuffer.allocate(sums.size() * Long.BYTES);
         sums.forEach(bytes::putLong);
         out.writeBinary(bytes.array());

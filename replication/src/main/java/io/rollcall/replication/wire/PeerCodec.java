@@ -119,7 +119,6 @@ public final class PeerCodec {
     /** Converts an encoded answer to a request of that kind to JSON with named fields, for display. */
     public static String answerAsJson(PeerRequest.Kind kind, byte[] bytes) throws MalformedMessageException {
         FromPeer<PeerAnswer> from = decodeAnswer(kind, bytes);
-
         StringWriter text = new StringWriter();
         try (MessageWriter out = MessageWriter.json(text)) {
             out.object(fields -> from.message()

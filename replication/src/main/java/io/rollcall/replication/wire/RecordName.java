@@ -6,7 +6,6 @@ import io.rollcall.replication.record.RegistryRecord;
 
 /** Identifies a record regardless of its version. An instance and its override have the same key. */
 public record RecordName(InstanceKey key, Of of) implements Comparable<RecordName> {
-    /** The type of the record. */
     public enum Of {
         INSTANCE,
         OVERRIDE

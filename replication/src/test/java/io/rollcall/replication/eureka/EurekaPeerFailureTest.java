@@ -226,7 +226,7 @@ class EurekaPeerFailureTest {
 
     @Test
     void the_batch_delay_is_configurable() {
-        Rig quick = Rig.compared(EurekaPeerSettings.DEFAULT.with(Duration.ofMillis(20), 1_000_000));
+        Rig quick = Rig.compared(new EurekaPeerSettings(Duration.ofMillis(20), 10_000, 1_000_000));
         quick.node.register(up("a", 0));
         quick.pass(20);
         assertThat(quick.eureka.items()).containsExactly("Register a");

@@ -32,7 +32,6 @@ final class Rig {
     }
 
     Rig(EurekaPeerSettings settings) {
-
         peers = new EurekaPeers(replica, eureka, loop, new SplittableRandom(7), settings);
         loop.after(TestNode.TICK, this::tick);
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.wire.Namespace;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +18,11 @@ class EvictorTest {
     private final Evictor evictor = new Evictor(book, true, lease -> false);
 
     private Lease start(int number, long now) {
-        return book.start(new InstanceKey("ORDERS", "i" + number), new LeaseTerms(30, 90), now, 1, 0);
+        return LeaseBookTest.start(book, "i" + number, new LeaseTerms(30, 90), now);
+    }
+
+    private void startMany(int count, long now) {
+        IntStream.range(0, count).forEach(number -> start(number, now));
     }
 
     @ParameterizedTest
@@ -67,10 +73,8 @@ class EvictorTest {
 
     @Test
     void an_instance_that_tells_an_absurd_interval_does_not_hold_up_the_others() {
-        book.start(new InstanceKey("ORDERS", "absurd"), new LeaseTerms(Integer.MAX_VALUE, 90), 0, 1, 0);
-        for (int i = 0; i < 5; i++) {
-            start(i, 0);
-        }
+        LeaseBookTest.start(book, "absurd", new LeaseTerms(Integer.MAX_VALUE, 90), 0);
+        startMany(5, 0);
         assertThat(evictor.tick(90 * SECOND, 5)).isEmpty();
         book.end(new InstanceKey("ORDERS", "i0"));
         assertThat(evictor.tick(180 * SECOND, 6)).hasSize(5);
@@ -78,13 +82,9 @@ class EvictorTest {
 
     @Test
     void a_lease_that_is_replaced_while_it_is_held_is_held_no_longer() {
-        for (int i = 0; i < 6; i++) {
-            start(i, 0);
-        }
+        startMany(6, 0);
         assertThat(evictor.tick(90 * SECOND, 5)).isEmpty();
-        for (int i = 0; i < 6; i++) {
-            start(i, 90 * SECOND);
-        }
+        startMany(6, 90 * SECOND);
         assertThat(evictor.tick(91 * SECOND, 6)).isEmpty();
         assertThat(evictor.protection()).isEqualTo(Protection.NONE);
         assertThat(evictor.tick(179 * SECOND, 7)).isEmpty();
@@ -93,12 +93,10 @@ class EvictorTest {
 
     @Test
     void what_an_operator_lets_go_does_not_hold_up_the_next() {
-        for (int i = 0; i < 20; i++) {
-            start(i, 0);
-        }
+        startMany(20, 0);
         assertThat(evictor.tick(90 * SECOND, 5)).isEmpty();
         assertThat(evictor.protection().sinceMillis()).isEqualTo(5);
-        evictor.release(namespace -> true);
+        evictor.release(Namespace.PUBLIC);
         assertThat(evictor.tick(91 * SECOND, 6)).hasSize(20);
         start(30, 2 * SECOND);
         assertThat(evictor.tick(92 * SECOND, 7)).hasSize(1);
@@ -106,9 +104,7 @@ class EvictorTest {
 
     @Test
     void switched_off_it_evicts_whatever_is_due() {
-        for (int i = 0; i < 100; i++) {
-            start(i, 0);
-        }
+        startMany(100, 0);
         assertThat(new Evictor(book, false, lease -> false).tick(90 * SECOND, 1))
                 .hasSize(100);
     }

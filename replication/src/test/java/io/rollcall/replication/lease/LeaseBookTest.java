@@ -1,8 +1,8 @@
 package io.rollcall.replication.lease;
 
+import static io.rollcall.replication.InstanceFixtures.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.Repetitions;
@@ -21,12 +21,14 @@ class LeaseBookTest {
 
     private final LeaseBook book = new LeaseBook(Duration.ofMinutes(10), false);
 
-    private static InstanceKey key(String id) {
-        return new InstanceKey("ORDERS", id);
+    static Lease start(LeaseBook book, String id, LeaseTerms terms, long now) {
+        Lease lease = book.create(key(id), terms, now, 1, 0);
+        book.adopt(lease);
+        return lease;
     }
 
     private Lease start(String id, int seconds, long now) {
-        return book.start(key(id), new LeaseTerms(1, seconds), now, 1, 0);
+        return start(book, id, new LeaseTerms(1, seconds), now);
     }
 
     @Test
@@ -56,7 +58,7 @@ class LeaseBookTest {
         "400, 400, 600" // the longest lease of this book
     })
     void a_lease_as_long_as_the_renewal_interval_lasts_two_intervals(int interval, int duration, int kept) {
-        Lease lease = book.start(key("a"), new LeaseTerms(interval, duration), 0, 1, 0);
+        Lease lease = start(book, "a", new LeaseTerms(interval, duration), 0);
         assertThat(lease.duration()).isEqualTo(Duration.ofSeconds(kept));
     }
 
@@ -129,7 +131,7 @@ class LeaseBookTest {
         start("silent", 3, 0);
         Lease renewed = start("renewed", 3, 0);
         book.renew(renewed, SECOND);
-        book.start(key("long"), new LeaseTerms(1, 300), 0, 1, 0);
+        start(book, "long", new LeaseTerms(1, 300), 0);
         assertThat(book.missingRenewals(SECOND, Duration.ofSeconds(60))).isEmpty();
         assertThat(book.missingRenewals(2 * SECOND, Duration.ofSeconds(60))).isEqualTo(Map.of(Namespace.PUBLIC, 1));
         book.end(key("silent"));
@@ -154,7 +156,7 @@ class LeaseBookTest {
                 switch (random.nextInt(4)) {
                     case 0 -> {
                         int seconds = random.nextInt(2, 8);
-                        leases.put(id, wheel.start(key(id), new LeaseTerms(1, seconds), at, 1, 0));
+                        leases.put(id, start(wheel, id, new LeaseTerms(1, seconds), at));
                         dueTimes.put(id, at + Math.min(seconds, 5) * SECOND);
                     }
                     case 1 -> {

@@ -128,8 +128,8 @@ final class PlantedFaults {
                                 "coalesced-late",
                                 "a newer write goes to the end, and the older one's place counts as sent",
                                 "Outbox.java",
-                                "waiting.put(taken, new Write(write.record(), known, acceptedAt)); return false;",
-                                "waiting.remove(taken); waiting.put(seq, new Write(write.record(), known, acceptedAt)); places.put(name, seq); return false;")
+                                "waiting.merge(position, write, Write::replacedBy);",
+                                "Write older = waiting.remove(position); waiting.put(seq, older == null ? write : older.replacedBy(write)); places.put(RecordName.of(write.record()), seq);")
                         .without("Outbox.java", "MOST_WRITES = 1_000;", "MOST_WRITES = 1;"),
                 Mutant.of(
                         "one-too-far",

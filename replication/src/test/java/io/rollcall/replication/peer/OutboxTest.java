@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
@@ -30,8 +30,7 @@ class OutboxTest {
     private final List<Long> accepted = new ArrayList<>();
 
     private static OutboxItem.Summary summary(long beat) {
-        return new OutboxItem.Summary(
-                List.of(new OutboxItem.Summary.Progress(SELF, 0, beat)), new TreeMap<>(), List.of());
+        return InstanceFixtures.summary(new OutboxItem.Summary.Progress(SELF, 0, beat));
     }
 
     /** A write that was accepted as many seconds after the start as its number says. */

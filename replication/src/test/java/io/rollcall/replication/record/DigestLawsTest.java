@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.Repetitions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,19 +30,12 @@ class DigestLawsTest {
     /** A record table whose digest is updated with each change, as in a node. */
     private static final class Kept {
         final DigestTable digest = new DigestTable(KEY);
-        final RecordTable table = new RecordTable(new NodeId("reader", 1), (before, now) -> {
-            if (before != null) {
-                digest.remove(before);
-            }
-            if (now != null) {
-                digest.add(now);
-            }
-        });
+        final RecordTable table = new RecordTable(new NodeId("reader", 1), digest);
     }
 
     private static DigestTable of(DigestKey key, Iterable<RegistryRecord> records) {
         DigestTable digest = new DigestTable(key);
-        records.forEach(digest::add);
+        records.forEach(record -> digest.replaced(null, record));
         return digest;
     }
 
@@ -64,9 +58,9 @@ class DigestLawsTest {
         List<RegistryRecord> go = generator.records(10);
         List<Runnable> changes = new ArrayList<>();
         DigestTable digest = new DigestTable(KEY);
-        stay.forEach(record -> changes.add(() -> digest.add(record)));
-        go.forEach(record -> changes.add(() -> digest.add(record)));
-        go.forEach(record -> changes.add(() -> digest.remove(record)));
+        stay.forEach(record -> changes.add(() -> digest.replaced(null, record)));
+        go.forEach(record -> changes.add(() -> digest.replaced(null, record)));
+        go.forEach(record -> changes.add(() -> digest.replaced(record, null)));
         while (!changes.isEmpty()) {
             changes.remove(generator.random().nextInt(changes.size())).run();
         }
@@ -124,12 +118,7 @@ class DigestLawsTest {
     }
 
     private static InstanceRecord live(Version version, Dot dot) {
-        RecordGenerator generator = new RecordGenerator(1);
-        RegistryRecord any = generator.record();
-        while (!(any instanceof InstanceRecord && any.isLive())) {
-            any = generator.record();
-        }
-        EncodedInstance encoded = ((InstanceRecord) any).encoded();
+        EncodedInstance encoded = EncodedInstance.of(InstanceFixtures.up("a"));
         return new InstanceRecord(RecordGenerator.KEYS.get(0), version, encoded, null, dot);
     }
 

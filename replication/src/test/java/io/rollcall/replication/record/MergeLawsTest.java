@@ -20,7 +20,7 @@ class MergeLawsTest {
     }
 
     private static RecordTable merged(List<RegistryRecord> records) {
-        RecordTable table = new RecordTable(new NodeId("reader", 1), (before, now) -> {});
+        RecordTable table = new RecordTable(new NodeId("reader", 1));
         records.forEach(table::merge);
         return table;
     }

@@ -66,7 +66,7 @@ class OverrideOrderTest {
         OverrideRecord set = override(InstanceStatus.OUT_OF_SERVICE, 5, TWO, 9);
         OverrideRecord removed = override(null, 5, ONE, 2);
         for (List<OverrideRecord> order : List.of(List.of(set, removed), List.of(removed, set))) {
-            RecordTable table = new RecordTable(new NodeId("reader", 1), (before, now) -> {});
+            RecordTable table = new RecordTable(new NodeId("reader", 1));
             order.forEach(table::merge);
             assertThat(table.override(KEY)).isEqualTo(removed);
         }

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,11 +76,7 @@ public final class RecordGenerator {
     }
 
     public List<RegistryRecord> records(int count) {
-        List<RegistryRecord> records = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            records.add(record());
-        }
-        return records;
+        return Stream.generate(this::record).limit(count).toList();
     }
 
     /** Returns the same records in random order. */

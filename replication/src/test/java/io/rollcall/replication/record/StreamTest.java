@@ -22,7 +22,7 @@ class StreamTest {
         return Repetitions.seeds(15);
     }
 
-    private final RecordTable table = new RecordTable(WRITER, (before, now) -> {});
+    private final RecordTable table = new RecordTable(WRITER);
     private final Map<String, RegistryRecord> current = new TreeMap<>();
     private final List<RegistryRecord> collected = new ArrayList<>();
     private long clock;

@@ -32,19 +32,17 @@ public final class ReadStreams {
     }
 
     public static InstanceRecord instance(TestNode node, String id) {
-        return all(node).stream()
-                .filter(InstanceRecord.class::isInstance)
-                .map(InstanceRecord.class::cast)
-                .filter(record -> record.key().id().equals(id))
-                .findFirst()
-                .orElseThrow();
+        return find(node, InstanceRecord.class, id).orElseThrow();
     }
 
     public static Optional<OverrideRecord> override(TestNode node, String id) {
+        return find(node, OverrideRecord.class, id);
+    }
+
+    private static <R extends RegistryRecord> Optional<R> find(TestNode node, Class<R> type, String id) {
         return all(node).stream()
-                .filter(OverrideRecord.class::isInstance)
-                .map(OverrideRecord.class::cast)
-                .filter(record -> record.key().id().equals(id))
+                .filter(record -> type.isInstance(record) && record.key().id().equals(id))
+                .map(type::cast)
                 .findFirst();
     }
 }

@@ -4,7 +4,6 @@ import static io.rollcall.replication.InstanceFixtures.START;
 import static io.rollcall.testkit.Instances.registered;
 
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.InstanceFixtures;
@@ -125,11 +124,7 @@ public final class TestNode {
     }
 
     public LiveInstance shown(String id) {
-        return shown(InstanceFixtures.key(id));
-    }
-
-    LiveInstance shown(InstanceKey key) {
-        return Objects.requireNonNull(replica.get(key), () -> key + " is not shown");
+        return Objects.requireNonNull(replica.get(InstanceFixtures.key(id)), () -> id + " is not shown");
     }
 
     /** What the instance says of itself, as shown. */

@@ -79,6 +79,12 @@ public final class Cluster {
         return wires.transport(this, sender);
     }
 
+    /** Gives every running node the present addresses. */
+    public void announceAddresses() {
+        machines.stream().filter(machine -> machine.life() != null).forEach(machine -> machine.running()
+                .peers(peersOf(machine)));
+    }
+
     /**
      * All addresses; for half of the machines including their own, because operators often give all nodes the same
      * list.

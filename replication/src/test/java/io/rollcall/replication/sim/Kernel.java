@@ -3,6 +3,7 @@ package io.rollcall.replication.sim;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Kernel {
     private final PriorityQueue<Event> queue =
             new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
-    private Observer observer = host -> {};
+    private Consumer<@Nullable Host> observer = host -> {};
     private long now;
     private long numbers;
     private long handled;
@@ -27,18 +28,8 @@ public final class Kernel {
         long standsStillUntil();
     }
 
-    /** Notified after each event. */
-    @FunctionalInterface
-    public interface Observer {
-        /**
-         * Called after an event.
-         *
-         * @param host where it happened; null if it has no place
-         */
-        void after(@Nullable Host host);
-    }
-
-    public void observe(Observer newObserver) {
+    /** Sets what runs after each event. It receives the place of the event, or null if it has none. */
+    public void observe(Consumer<@Nullable Host> newObserver) {
         observer = newObserver;
     }
 
@@ -83,7 +74,7 @@ public final class Kernel {
                 throw new IllegalStateException("it does not come to rest: " + handled + " events");
             }
             next.task.run();
-            observer.after(next.host);
+            observer.accept(next.host);
         }
         now = nanos;
     }

@@ -2,10 +2,12 @@ package io.rollcall.replication.sim;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.replica.Replica;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,15 @@ public final class Machine implements Kernel.Host, InstantSource {
     /** The running node, or null. */
     public @Nullable NodeLife life() {
         return life;
+    }
+
+    /** The node, which must be running. */
+    public NodeLife running() {
+        return Objects.requireNonNull(life, () -> this + " is down");
+    }
+
+    public Replica replica() {
+        return running().replica();
     }
 
     // Entries kept elsewhere

@@ -22,7 +22,7 @@ public final class Network implements Cluster.Wires {
     private final Set<Link> cuts = new HashSet<>();
     private final Set<Link> lastingCuts = new HashSet<>();
     private Weather weather = Weather.FAIR;
-    private Wiretap wiretap = Wiretap.NONE;
+    private Wiretap wiretap = new Wiretap() {};
     private boolean narrow;
 
     /** One direction between two machines. */

@@ -75,7 +75,8 @@ public final class NodeLife {
                 loop,
                 chance.forkSource(),
                 cluster.settings().replicator(),
-                query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO));
+                query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO),
+                nanos -> {});
         replicator.peers(cluster.peersOf(machine));
     }
 

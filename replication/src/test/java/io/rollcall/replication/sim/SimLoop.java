@@ -2,6 +2,7 @@ package io.rollcall.replication.sim;
 
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The event loop of one run of a node. It runs nothing after the node has ended. */
 final class SimLoop implements Loop {
@@ -30,30 +31,13 @@ final class SimLoop implements Loop {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        Waiting waiting = new Waiting(task);
+        AtomicBoolean cancelled = new AtomicBoolean();
         long due = kernel.now() + Math.max(delay.toNanos(), 0) + machine.lateness();
-        kernel.at(due, machine, () -> life.run(waiting));
-        return waiting;
-    }
-
-    private static final class Waiting implements Timer, Runnable {
-        private final Runnable task;
-        private boolean cancelled;
-
-        Waiting(Runnable task) {
-            this.task = task;
-        }
-
-        @Override
-        public void cancel() {
-            cancelled = true;
-        }
-
-        @Override
-        public void run() {
-            if (!cancelled) {
-                task.run();
+        kernel.at(due, machine, () -> {
+            if (!cancelled.get()) {
+                life.run(task);
             }
-        }
+        });
+        return () -> cancelled.set(true);
     }
 }

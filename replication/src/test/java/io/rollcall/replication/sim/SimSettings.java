@@ -18,19 +18,12 @@ public record SimSettings(ReplicaSettings replica, ReplicatorSettings replicator
     public static final Duration SILENT_HOME = Duration.ofMinutes(4);
 
     /** Retention times short enough to expire within a run. */
-    public static final SimSettings SHORT_AGES = shortAges(false, ReplicatorSettings.DEFAULT.partBytes());
-
-    public static SimSettings shortAges(boolean selfPreservation, int partBytes) {
-        return of(Bias.NONE, selfPreservation, partBytes);
-    }
+    public static final SimSettings SHORT_AGES =
+            of(Bias.NONE, false, ReplicatorSettings.DEFAULT.partBytes(), Duration.ZERO);
 
     /** The same, but the instances of a silent home stay listed. */
     public static final SimSettings SILENT_HOMES =
             of(Bias.NONE, false, ReplicatorSettings.DEFAULT.partBytes(), SILENT_HOME);
-
-    static SimSettings of(Bias bias, boolean selfPreservation, int partBytes) {
-        return of(bias, selfPreservation, partBytes, Duration.ZERO);
-    }
 
     public static SimSettings of(Bias bias, boolean selfPreservation, int partBytes, Duration silentHome) {
         ReplicaSettings replica = ReplicaSettings.DEFAULT;

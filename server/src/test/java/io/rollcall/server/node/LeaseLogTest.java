@@ -10,6 +10,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
@@ -95,7 +96,7 @@ class LeaseLogTest {
         pass(1_800);
         assertThat(newLines()).singleElement().asString().contains("has lasted 60 min");
 
-        replica.releaseProtection();
+        replica.releaseProtection(Namespace.PUBLIC);
         pass(60);
         assertThat(newLines())
                 .singleElement()
@@ -109,7 +110,7 @@ class LeaseLogTest {
         for (String app : List.of("FIRST", "SECOND")) {
             register(app, 20, 3);
             pass(3);
-            replica.releaseProtection();
+            replica.releaseProtection(Namespace.PUBLIC);
             pass(1);
         }
         assertThat(newLines()).hasSize(2).noneMatch(line -> line.contains("SECOND"));

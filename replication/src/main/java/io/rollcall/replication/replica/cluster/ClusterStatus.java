@@ -136,7 +136,7 @@ public final class ClusterStatus {
     }
 
     public boolean isFormerIncarnation(NodeId home) {
-        return home.name().equals(table.self().name()) || vouches.isFormerIncarnation(home);
+        return home.name().equals(table.self().name()) || vouches.newest(home.name()) > home.incarnation();
     }
 
     /** The time within which a beat of every node arrives, even if some summaries are lost or relayed. */

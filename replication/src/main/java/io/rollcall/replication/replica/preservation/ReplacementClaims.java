@@ -8,6 +8,8 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.wire.FromPeer;
+import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerAnswer.Verdicts;
 import io.rollcall.replication.wire.PeerAnswer.Verdicts.Verdict;
 import io.rollcall.replication.wire.PeerRequest.Claims;
@@ -63,6 +65,7 @@ public final class ReplacementClaims {
 
     // At the node that holds instances
 
+    /** Sets the receiver of claims for another home. It must return quickly, and end each with {@link #ended}. */
     public void onClaims(BiConsumer<NodeId, Claims> newSender) {
         sender = newSender;
     }
@@ -101,9 +104,10 @@ public final class ReplacementClaims {
         unsent.clear();
     }
 
-    public void ended(NodeId home, Claims claims, @Nullable Verdicts answer) {
+    /** Processes the answer of a home to these claims; null if there is none. */
+    public void ended(NodeId home, Claims claims, @Nullable FromPeer<PeerAnswer> answer) {
         asked.remove(home);
-        List<Verdict> verdicts = answer == null ? List.of() : answer.verdicts();
+        List<Verdict> verdicts = answer == null ? List.of() : ((Verdicts) answer.message()).verdicts();
         for (int i = 0; i < claims.claims().size(); i++) {
             Claim claim = claims.claims().get(i);
             Verdict verdict = verdicts.size() == claims.claims().size() ? verdicts.get(i) : Verdict.UNPROVEN;

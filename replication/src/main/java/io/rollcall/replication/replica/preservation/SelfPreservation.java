@@ -87,13 +87,8 @@ public final class SelfPreservation {
         holdLog.removed(removed.replaced(), removed.timedOut(), 0);
     }
 
-    public void release() {
-        evictor.release(namespace -> true);
-        releaseSilentHomes();
-    }
-
     public void release(Namespace namespace) {
-        evictor.release(namespace::equals);
+        evictor.release(namespace);
     }
 
     public void releaseSilentHomes() {

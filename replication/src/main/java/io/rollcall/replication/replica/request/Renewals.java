@@ -19,7 +19,7 @@ public record Renewals(
         ReplicaState state,
         RecordWriter writer,
         NodeIdentity identity,
-        TakeoverRules forwarding,
+        TakeoverRules takeovers,
         ClientChange.Notifier notifier) {
     private static final RequestOutcome.NotReady SYNCING =
             new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
@@ -94,7 +94,7 @@ public record Renewals(
         }
         InstanceRecord record = state.table().requireInstance(held.key());
         if (!state.table().isHome(record)) {
-            forwarding.renewed(record, held.lease(), origin);
+            takeovers.renewed(record, held.lease(), origin);
         }
         return true;
     }

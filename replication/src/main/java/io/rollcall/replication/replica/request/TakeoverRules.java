@@ -8,7 +8,6 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
-import io.rollcall.replication.replica.cluster.RecordMerger;
 import io.rollcall.replication.replica.state.InstancePublisher;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -37,7 +36,6 @@ public final class TakeoverRules {
     private final SilentHomes silentHomes;
     private final ClusterStatus cluster;
     private final NodeIdentity identity;
-    private final RecordMerger merger;
     private final HomeMigration migration = new HomeMigration();
     private Consumer<InstanceRecord> forwarder =
             record -> takeOver(record.key(), ReplicationCounter.TAKEOVER_UNANSWERED);
@@ -55,19 +53,18 @@ public final class TakeoverRules {
             RecordWriter writer,
             SilentHomes silentHomes,
             ClusterStatus cluster,
-            NodeIdentity identity,
-            RecordMerger merger) {
+            NodeIdentity identity) {
         this.state = state;
         this.publisher = publisher;
         this.writer = writer;
         this.silentHomes = silentHomes;
         this.cluster = cluster;
         this.identity = identity;
-        this.merger = merger;
     }
 
     // At the node that receives a renewal
 
+    /** Sets the receiver of renewals for other homes, the {@code RenewalForwarder}. It must return quickly. */
     public void onForward(Consumer<InstanceRecord> newForwarder) {
         forwarder = newForwarder;
     }
@@ -96,12 +93,6 @@ public final class TakeoverRules {
                 state.count(ReplicationCounter.HEARD_BESIDE_HOME);
             }
         }
-    }
-
-    /** Merges the home's newer copy, and takes the instance over if it still renews here. */
-    public void pullBack(InstanceKey key, InstanceRecord newer) {
-        merger.merge(newer);
-        takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
     }
 
     /** Takes an instance over if it still has another home, and has renewed here within its lease. */

@@ -189,27 +189,22 @@ public final class SilentHomes {
 
     /** The instances that are listed only because their home is silent. Any thread may call this. */
     public List<Protection.SilentHome> report() {
-        TreeMap<NodeId, List<InstanceKey>> listed = new TreeMap<>();
-        held().forEach(home -> listed.put(home, new ArrayList<>()));
-        if (listed.isEmpty()) {
+        List<NodeId> held = held();
+        if (held.isEmpty()) {
             return List.of();
         }
         long now = state.now();
+        TreeMap<NodeId, List<InstanceKey>> listed = new TreeMap<>();
         for (LiveInstance instance : state.live().allListed()) {
             InstanceRecord record = state.table().live(instance.key());
             NodeId home = record == null ? null : record.version().home();
-            List<InstanceKey> ofHome = home == null ? null : listed.get(home);
-            if (home != null && ofHome != null && vouches.aliveUntil(home, instance.lease()) < now) {
-                ofHome.add(instance.key());
+            if (home != null && held.contains(home) && vouches.aliveUntil(home, instance.lease()) < now) {
+                listed.computeIfAbsent(home, first -> new ArrayList<>()).add(instance.key());
             }
         }
         List<Protection.SilentHome> report = new ArrayList<>();
-        listed.forEach((home, keys) -> {
-            if (!keys.isEmpty()) {
-                report.add(new Protection.SilentHome(
-                        home.name(), wall(vouches.vouchedAt(home)), wall(limitOf(home)), reason(home), keys));
-            }
-        });
+        listed.forEach((home, keys) -> report.add(new Protection.SilentHome(
+                home.name(), wall(vouches.vouchedAt(home)), wall(limitOf(home)), reason(home), keys)));
         return report;
     }
 }

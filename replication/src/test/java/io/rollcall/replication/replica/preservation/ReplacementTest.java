@@ -9,6 +9,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.settings.Settings;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.TestNode;
@@ -210,7 +211,7 @@ class ReplacementTest {
         live(100);
         assertThat(node.has("brief")).as("others expire as usual").isFalse();
 
-        node.replica.releaseProtection();
+        node.replica.releaseProtection(Namespace.PUBLIC);
         live(0);
         assertThat(node.replica.size()).isEqualTo(2);
     }

@@ -5,6 +5,7 @@ import static io.rollcall.replication.InstanceFixtures.key;
 import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.InstanceFixtures;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.TestNode;
@@ -130,7 +131,7 @@ class SelfPreservationTest {
     void an_operator_lets_those_held_go_at_the_next_tick() {
         start(20);
         live(20, 20, 120);
-        node.replica.releaseProtection();
+        node.replica.releaseProtection(Namespace.PUBLIC);
         assertThat(node.replica.size()).isEqualTo(20);
         node.pass(TestNode.TICK);
         assertThat(node.replica.size()).isZero();
@@ -139,9 +140,9 @@ class SelfPreservationTest {
 
     @Test
     void a_release_is_for_this_once() {
-        node.replica.releaseProtection();
+        node.replica.releaseProtection(Namespace.PUBLIC);
         start(20);
-        node.replica.releaseProtection();
+        node.replica.releaseProtection(Namespace.PUBLIC);
         live(20, 20, 120);
         assertThat(node.replica.size()).as("there was nothing to release then").isEqualTo(20);
     }

@@ -190,9 +190,7 @@ final class HandNetwork implements Cluster.Wires {
         /** Delivers the request, and the answer to the sender. */
         void deliver() {
             NodeLife receiver = to.life();
-            if (isCut(from(), to)) {
-                kernel.after(TIMEOUT, from(), this::fail);
-            } else if (receiver == null && to.isSilent()) {
+            if (isCut(from(), to) || (receiver == null && to.isSilent())) {
                 kernel.after(TIMEOUT, from(), this::fail);
             } else if (receiver == null) {
                 done(new PeerReply.Failed("refused", PeerReply.Loss.REFUSED));
@@ -209,7 +207,7 @@ final class HandNetwork implements Cluster.Wires {
         /** Lets the node that runs there now process the request. May be called several times. */
         byte[] handle() {
             try {
-                return Objects.requireNonNull(to.life(), "nobody runs there").answer(kind, request);
+                return to.running().answer(kind, request);
             } catch (MalformedMessageException bad) {
                 throw new AssertionError(bad);
             }

@@ -6,8 +6,6 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Machine;
-import io.rollcall.replication.sim.NodeLife;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with an incarnation or a name that is already in use. */
@@ -19,21 +17,21 @@ class IdentityHistoriesTest {
         story.register(machine, "a", Story.START, "a");
         story.register(machine, "b", Story.START, "b");
         story.pass(2);
-        NodeId before = story.replica(machine).self();
+        NodeId before = machine.replica().self();
         machine.crash();
         story.pass(2);
         machine.start(story.cluster, before.incarnation());
         story.register(machine, "c", Story.START, "c");
         story.pass(15);
 
-        assertThat(story.replica(machine).self().incarnation()).isGreaterThan(before.incarnation());
+        assertThat(machine.replica().self().incarnation()).isGreaterThan(before.incarnation());
         assertThat(story.count(machine, ReplicationCounter.REINCARNATED)).isPositive();
         assertThat(story.shownEverywhere("a")).isTrue();
         assertThat(story.shownEverywhere("b")).isTrue();
         assertThat(story.shownEverywhere("c"))
                 .as("its writes under the used name")
                 .isTrue();
-        story.sameEverywhere();
+        story.referee.sameEverywhere();
     }
 
     @Test
@@ -42,7 +40,7 @@ class IdentityHistoriesTest {
         Machine machine = story.machine(0);
         story.register(machine, "a", Story.START, "a");
         story.pass(2);
-        NodeId before = story.replica(machine).self();
+        NodeId before = machine.replica().self();
         machine.crash();
         story.pass(2);
         machine.start(story.cluster, before.incarnation() - 3_600_000);
@@ -50,8 +48,8 @@ class IdentityHistoriesTest {
         story.register(machine, "b", Story.START + 1_000, "b");
         story.pass(2);
 
-        assertThat(story.replica(machine).fenced()).isEmpty();
-        assertThat(story.replica(machine).self().incarnation()).isGreaterThan(before.incarnation());
+        assertThat(machine.replica().fenced()).isEmpty();
+        assertThat(machine.replica().self().incarnation()).isGreaterThan(before.incarnation());
         assertThat(story.shownEverywhere("b")).isTrue();
         story.allAgree();
     }
@@ -62,7 +60,7 @@ class IdentityHistoriesTest {
         Machine machine = story.machine(0);
         story.register(machine, "a", Story.START, "a");
         story.pass(2);
-        NodeId before = story.replica(machine).self();
+        NodeId before = machine.replica().self();
         machine.crash();
         story.cutOff(machine);
         machine.start(story.cluster, before.incarnation() - 3_600_000);
@@ -72,20 +70,15 @@ class IdentityHistoriesTest {
         story.network.heal();
         story.passRenewing(40, machine, "b");
 
-        assertThat(story.replica(machine).fenced()).as("its namesake is dead").isEmpty();
+        assertThat(machine.replica().fenced()).as("its namesake is dead").isEmpty();
         assertThat(story.shownEverywhere("b")).isTrue();
         story.allAgree();
     }
 
     private static Machine startNamesake(Story story, Machine older) {
         Machine newer = story.add(older.name(), "elsewhere");
-        newer.start(story.cluster, story.replica(older).self().incarnation() + 60_000);
-        story.machines().forEach(machine -> {
-            NodeLife life = machine.life();
-            if (life != null) {
-                life.peers(story.cluster.peersOf(machine));
-            }
-        });
+        newer.start(story.cluster, older.replica().self().incarnation() + 60_000);
+        story.cluster.announceAddresses();
         return newer;
     }
 
@@ -98,10 +91,10 @@ class IdentityHistoriesTest {
         Machine newer = startNamesake(story, older);
         story.pass(60);
 
-        assertThat(story.replica(older).fenced()).isPresent();
-        assertThat(story.replica(older).fenced().orElseThrow())
+        assertThat(older.replica().fenced()).isPresent();
+        assertThat(older.replica().fenced().orElseThrow())
                 .contains("another process is named 'n0'", "Stop one of them", "--name", "returns by itself");
-        assertThat(story.replica(newer).fenced()).isEmpty();
+        assertThat(newer.replica().fenced()).isEmpty();
         assertThat(story.count(older, ReplicationCounter.FENCED)).isOne();
         story.register(newer, "b", Story.START + 1_000, "b");
         story.pass(2);
@@ -118,9 +111,9 @@ class IdentityHistoriesTest {
             story.register(older, "moves", Story.START, "old");
             story.pass(2);
             Machine newer = startNamesake(story, older);
-            NodeId namesake = story.replica(newer).self();
+            NodeId namesake = newer.replica().self();
             story.pass(30);
-            assertThat(story.replica(older).fenced()).isPresent();
+            assertThat(older.replica().fenced()).isPresent();
             Machine client = others == 0 ? newer : story.machine(1);
             story.cancel(client, "cancelled elsewhere");
             story.register(client, "moves", Story.START + 1_000, "new");
@@ -129,13 +122,12 @@ class IdentityHistoriesTest {
 
             newer.crash();
             story.pass(10);
-            assertThat(story.replica(older).fenced()).as("it may only restart").isPresent();
+            assertThat(older.replica().fenced()).as("it may only restart").isPresent();
             story.pass(25);
 
-            assertThat(story.replica(older).fenced()).isEmpty();
-            assertThat(story.replica(older).self().incarnation()).isGreaterThan(namesake.incarnation());
-            assertThat(Objects.requireNonNull(older.life()).replicator().view().ready())
-                    .isTrue();
+            assertThat(older.replica().fenced()).isEmpty();
+            assertThat(older.replica().self().incarnation()).isGreaterThan(namesake.incarnation());
+            assertThat(older.running().replicator().view().ready()).isTrue();
             assertThat(story.register(older, "b", Story.START + 2_000, "b")).isEqualTo(RequestOutcome.DONE);
             story.pass(3);
             assertThat(story.shownEverywhere("b")).isTrue();

@@ -12,7 +12,6 @@ import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.wire.PeerRequest.Kind;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,7 @@ class MembershipHistoriesTest {
         assertThat(pulls.letters()).as("the pull that is under way").hasSize(1);
         assertThat(digests.letters()).as("the digest round that is under way").hasSize(1);
 
-        NodeLife life = Objects.requireNonNull(puller.life());
+        NodeLife life = puller.running();
         life.peers(Set.of());
         story.pass(1);
         pulls.lose();
@@ -84,7 +83,7 @@ class MembershipHistoriesTest {
         // While both addresses lead to the same node, the lower one is used.
         PeerAddress former = new PeerAddress("m1");
         story.cluster.alias(former, home);
-        NodeLife life = Objects.requireNonNull(forwarding.life());
+        NodeLife life = forwarding.running();
         life.peers(Set.of(former, home.address()));
         story.register(home, "a", Story.START, "a");
         story.pass(20);
@@ -204,7 +203,7 @@ class MembershipHistoriesTest {
 
     private static CompletableFuture<Integer> finish(Machine stopping, int graceSeconds) {
         CompletableFuture<Integer> end = new CompletableFuture<>();
-        Objects.requireNonNull(stopping.life()).replicator().finish(Duration.ofSeconds(graceSeconds), end::complete);
+        stopping.running().replicator().finish(Duration.ofSeconds(graceSeconds), end::complete);
         return end;
     }
 }

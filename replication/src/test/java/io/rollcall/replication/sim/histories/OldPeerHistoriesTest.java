@@ -26,8 +26,7 @@ class OldPeerHistoriesTest {
 
     /** The request that the Eureka server sends to a node when a client registers with it. */
     private void registersThroughPeer(Machine at, String id, long stamp) {
-        assertThat(story.replica(at)
-                        .register(registered(up(id).withLastDirtyTimestamp(stamp)), RequestOrigin.EUREKA_PEER))
+        assertThat(at.replica().register(registered(up(id).withLastDirtyTimestamp(stamp)), RequestOrigin.EUREKA_PEER))
                 .isEqualTo(RequestOutcome.DONE);
     }
 
@@ -38,11 +37,11 @@ class OldPeerHistoriesTest {
     }
 
     private RequestOutcome renewsThroughPeer(Machine at, String id, long stamp) {
-        return story.replica(at).renew(key(id), OptionalLong.of(stamp), null, RequestOrigin.EUREKA_PEER);
+        return at.replica().renew(key(id), OptionalLong.of(stamp), null, RequestOrigin.EUREKA_PEER);
     }
 
     private void cancelsThroughPeer(Machine at, String id) {
-        story.replica(at).cancel(key(id), RequestOrigin.EUREKA_PEER);
+        at.replica().cancel(key(id), RequestOrigin.EUREKA_PEER);
     }
 
     private Machine home(String id) {
@@ -201,8 +200,8 @@ class OldPeerHistoriesTest {
     }
 
     private boolean isHeardOnlyThroughIt(Machine at) {
-        LiveInstance shown = Objects.requireNonNull(story.replica(at).get(key("k")));
-        return story.replica(at).leases().isRenewedOnlyByEurekaPeers(shown.lease());
+        LiveInstance shown = Objects.requireNonNull(at.replica().get(key("k")));
+        return at.replica().leases().isRenewedOnlyByEurekaPeers(shown.lease());
     }
 
     @Test
@@ -227,8 +226,8 @@ class OldPeerHistoriesTest {
     void a_renewal_away_from_home_is_news_from_the_node_that_the_client_asked_and_from_no_other() {
         List<ClientChange.Kind> atHome = new ArrayList<>();
         List<ClientChange.Kind> away = new ArrayList<>();
-        story.replica(one).onClientChange(word -> atHome.add(word.kind()));
-        story.replica(other).onClientChange(word -> away.add(word.kind()));
+        one.replica().onClientChange(word -> atHome.add(word.kind()));
+        other.replica().onClientChange(word -> away.add(word.kind()));
         story.register(one, "k", Story.START, "hello");
         story.pass(1);
         for (int renewals = 0; renewals < 12; renewals++) {

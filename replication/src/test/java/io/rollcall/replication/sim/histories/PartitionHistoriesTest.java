@@ -41,10 +41,10 @@ class PartitionHistoriesTest {
 
         for (int tenths = 0; tenths < 150; tenths++) {
             story.pass(0.1);
-            assertThat(story.replica(story.machine(0)).size()).isEqualTo(IDS.length);
+            assertThat(story.machine(0).replica().size()).isEqualTo(IDS.length);
         }
 
-        assertThat(story.replica(story.machine(1)).size()).isEqualTo(IDS.length);
+        assertThat(story.machine(1).replica().size()).isEqualTo(IDS.length);
         assertThat(story.count(story.machine(0), ReplicationCounter.REFUTED)).isEqualTo(IDS.length);
         story.allAgree();
     }
@@ -52,14 +52,14 @@ class PartitionHistoriesTest {
     @Test
     void nor_does_one_in_which_the_tombstones_of_the_orphans_were_forgotten_too() {
         Story story = apart(RETIRED_AFTER);
-        assertThat(story.replica(story.machine(1)).protocol().records()).isEmpty();
+        assertThat(story.machine(1).replica().protocol().records()).isEmpty();
 
         for (int tenths = 0; tenths < 250; tenths++) {
             story.pass(0.1);
-            assertThat(story.replica(story.machine(0)).size()).isEqualTo(IDS.length);
+            assertThat(story.machine(0).replica().size()).isEqualTo(IDS.length);
         }
 
-        assertThat(story.replica(story.machine(1)).size()).isEqualTo(IDS.length);
+        assertThat(story.machine(1).replica().size()).isEqualTo(IDS.length);
         story.allAgree();
     }
 

@@ -10,7 +10,6 @@ import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.wire.PeerRequest.Kind;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +18,7 @@ class PersistentKeysHistoriesTest {
     private static void isSuperseded(Story story, String id) {
         assertThat(story.shownNowhere(id)).isTrue();
         for (Machine machine : story.machines()) {
-            assertThat(story.replica(machine).protocol().records())
+            assertThat(machine.replica().protocol().records())
                     .noneMatch(record -> record.isLive() && record.key().equals(key(id)));
             assertThat(story.count(machine, ReplicationCounter.REFUTED)).isZero();
         }
@@ -28,7 +27,7 @@ class PersistentKeysHistoriesTest {
 
     private static void isNotedEverywhere(Story story, String id, @Nullable InstanceStatus status) {
         for (Machine machine : story.machines()) {
-            assertThat(story.replica(machine).noted(key(id))).isEqualTo(status);
+            assertThat(machine.replica().noted(key(id))).isEqualTo(status);
         }
     }
 
@@ -116,7 +115,7 @@ class PersistentKeysHistoriesTest {
         int orphaned = (int) SimSettings.ORPHAN_TTL.toSeconds() + 60;
         Story story = Story.of(3);
         story.machines().forEach(machine -> machine.keep(key("k")));
-        story.replica(story.machine(1)).note(key("k"), InstanceStatus.DOWN);
+        story.machine(1).replica().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
         isNotedEverywhere(story, "k", InstanceStatus.DOWN);
 
@@ -127,15 +126,14 @@ class PersistentKeysHistoriesTest {
         story.machine(2).start(story.cluster);
         story.pass(20);
         isNotedEverywhere(story, "k", InstanceStatus.DOWN);
-        assertThat(Objects.requireNonNull(story.machine(2).life()).notes())
-                .containsEntry(key("k"), InstanceStatus.DOWN);
+        assertThat(story.machine(2).running().notes()).containsEntry(key("k"), InstanceStatus.DOWN);
         story.allAgree();
 
         story.machines().forEach(machine -> machine.keepNoMore(key("k")));
         story.pass(orphaned);
         isNotedEverywhere(story, "k", null);
         story.pass((int) SimSettings.TOMBSTONE_TTL.toSeconds());
-        assertThat(story.replica(story.machine(0)).protocol().records()).isEmpty();
+        assertThat(story.machine(0).replica().protocol().records()).isEmpty();
         story.allAgree();
     }
 
@@ -144,20 +142,20 @@ class PersistentKeysHistoriesTest {
         Story story = Story.of(3);
         List<Machine> machines = story.machines();
         machines.forEach(machine -> machine.keep(key("k")));
-        story.replica(story.machine(0)).note(key("k"), InstanceStatus.DOWN);
+        story.machine(0).replica().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
-        machines.forEach(machine -> story.replica(machine).note(key("k"), null));
+        machines.forEach(machine -> machine.replica().note(key("k"), null));
         story.pass(1);
         isNotedEverywhere(story, "k", null);
         story.allAgree();
 
-        story.replica(story.machine(0)).note(key("k"), InstanceStatus.DOWN);
+        story.machine(0).replica().note(key("k"), InstanceStatus.DOWN);
         story.pass(1);
         story.cutOff(story.machine(2));
-        story.replica(story.machine(2)).note(key("k"), InstanceStatus.OUT_OF_SERVICE);
+        story.machine(2).replica().note(key("k"), InstanceStatus.OUT_OF_SERVICE);
         story.pass(2);
-        story.replica(story.machine(0)).note(key("k"), null);
-        story.replica(story.machine(1)).note(key("k"), null);
+        story.machine(0).replica().note(key("k"), null);
+        story.machine(1).replica().note(key("k"), null);
         story.pass(2);
         story.network.heal();
         story.pass(15);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.wire.PeerRequest.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +21,7 @@ class PullHistoriesTest {
     private static final String[] OTHERS =
             IntStream.range(0, 12).mapToObj(number -> "other" + number).toArray(String[]::new);
     /** Small enough that a full sync of the other instances has many parts. */
-    private static final SimSettings SMALL_PARTS = SimSettings.shortAges(false, 600);
+    private static final SimSettings SMALL_PARTS = SimSettings.of(Bias.NONE, false, 600, Duration.ZERO);
 
     @Test
     void a_pull_crossed_by_an_overwrite_of_another_writer_loses_nothing() {
@@ -49,12 +51,12 @@ class PullHistoriesTest {
         pull.deliver();
         story.pass(0.2);
 
-        Dot first = new Dot(story.replica(writer).self(), 1);
-        assertThat(story.replica(pulling).protocol().vector().covers(first)).isTrue();
+        Dot first = new Dot(writer.replica().self(), 1);
+        assertThat(pulling.replica().protocol().vector().covers(first)).isTrue();
         assertThat(story.said(pulling, "k"))
                 .as("the records that the puller's vector covers")
                 .isEqualTo("new");
-        story.vectorsAreSound();
+        story.referee.vectorsAreSound();
         pulls.lose();
         fromWriter.lose();
         overwrite.lose();
@@ -175,7 +177,7 @@ class PullHistoriesTest {
         assertThat(story.shows(receiver, "k")).isTrue();
         story.cancel(writer, "k");
         story.pass(220);
-        assertThat(story.replica(receiver).protocol().records()).isEmpty();
+        assertThat(receiver.replica().protocol().records()).isEmpty();
 
         push.handle();
         story.pass(10);
@@ -207,7 +209,7 @@ class PullHistoriesTest {
         assertThat(outbox.letters()).as("the second batch").hasSize(1);
         assertThat(story.said(cutShort, "i0")).isEqualTo("second");
         assertThat(story.shows(cutShort, "i1499")).isFalse();
-        story.vectorsAreSound();
+        story.referee.vectorsAreSound();
 
         writer.crash();
         outbox.release();
@@ -215,7 +217,7 @@ class PullHistoriesTest {
 
         assertThat(story.said(cutShort, "i1499")).isEqualTo("second");
         assertThat(story.said(cutShort, "i1200")).isEqualTo("second");
-        assertThat(story.replica(cutShort).size()).isEqualTo(1_500);
+        assertThat(cutShort.replica().size()).isEqualTo(1_500);
         story.allAgree();
     }
 }

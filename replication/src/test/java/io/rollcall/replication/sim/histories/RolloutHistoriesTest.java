@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,7 +72,7 @@ class RolloutHistoriesTest {
 
     private int held() {
         return story.machines().stream()
-                .mapToInt(machine -> story.replica(machine).protection().held().size())
+                .mapToInt(machine -> machine.replica().protection().held().size())
                 .sum();
     }
 
@@ -213,10 +212,7 @@ class RolloutHistoriesTest {
         claims.lose();
         live(2);
 
-        assertThat(Objects.requireNonNull(story.machine(0).life())
-                        .replicator()
-                        .view()
-                        .peers())
+        assertThat(story.machine(0).running().replicator().view().peers())
                 .allMatch(peer -> peer.link() == ClusterView.Link.UP);
         others.deliver();
         live(10);
@@ -253,7 +249,7 @@ class RolloutHistoriesTest {
         live(65);
 
         assertThat(count(ReplicationCounter.HOLD_EXPIRED)).isEqualTo(30);
-        assertThat(story.replica(story.machine(0)).size()).isOne();
+        assertThat(story.machine(0).replica().size()).isOne();
         story.allAgree();
     }
 }

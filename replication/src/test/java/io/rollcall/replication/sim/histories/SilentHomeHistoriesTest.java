@@ -14,7 +14,6 @@ import io.rollcall.replication.sim.SimSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +39,7 @@ class SilentHomeHistoriesTest {
         for (double passed = 0; passed < seconds; passed += 0.25) {
             story.pass(0.25);
             for (Machine machine : List.of(one, other)) {
-                if (machine.life() != null && story.replica(machine).isSynced()) {
+                if (machine.life() != null && machine.replica().isSynced()) {
                     assertThat(story.shows(machine, id))
                             .as("%s shows it %s s later", machine, passed)
                             .isTrue();
@@ -57,7 +56,7 @@ class SilentHomeHistoriesTest {
 
     /** Leaves a node with a link to only one peer. */
     private static void linkOnly(Machine from, Machine to) {
-        Objects.requireNonNull(from.life()).peers(Set.of(to.address()));
+        from.running().peers(Set.of(to.address()));
     }
 
     @Test
@@ -217,7 +216,7 @@ class SilentHomeHistoriesTest {
         story.network.heal();
         story.passRenewing(20, home, "k");
 
-        assertThat(story.replica(one).protection()).isEqualTo(Protection.NONE);
+        assertThat(one.replica().protection()).isEqualTo(Protection.NONE);
         story.allAgree();
     }
 
@@ -262,18 +261,18 @@ class SilentHomeHistoriesTest {
         register("k");
         home.goDark();
         passListed(100, "k");
-        List<Protection.SilentHome> held = story.replica(other).protection().silentHomes();
+        List<Protection.SilentHome> held = other.replica().protection().silentHomes();
         assertThat(held).singleElement().satisfies(silent -> {
             assertThat(silent.node()).isEqualTo("n0");
             assertThat(silent.held()).containsExactly(key("k"));
             assertThat(silent.until()).isEqualTo(silent.since().plus(SimSettings.SILENT_HOME));
         });
 
-        story.replica(one).releaseProtection();
+        one.replica().releaseSilentHomes();
         story.pass(3);
 
         assertThat(story.shownNowhere("k")).isTrue();
-        assertThat(story.replica(other).protection()).isEqualTo(Protection.NONE);
+        assertThat(other.replica().protection()).isEqualTo(Protection.NONE);
         restart(story, one);
         for (int second = 0; second < HELD; second++) {
             story.pass(1);
@@ -286,7 +285,7 @@ class SilentHomeHistoriesTest {
         register("k");
         story.cutOff(home);
         story.passRenewing(100, home, "k");
-        story.replica(one).releaseProtection();
+        one.replica().releaseSilentHomes();
         story.passRenewing(5, home, "k");
         assertThat(story.shows(one, "k")).isFalse();
 
@@ -304,7 +303,7 @@ class SilentHomeHistoriesTest {
         home.goDark();
         story.pass(100);
         List<ReaderPosition> standing = new ArrayList<>();
-        story.replica(one).readLocked(moment -> standing.add(moment.position()));
+        one.replica().readLocked(moment -> standing.add(moment.position()));
         assertThat(missed(other, standing.get(0))).isEqualTo(new MissedChanges.These(Set.of()));
 
         story.pass(HELD - 95);
@@ -316,7 +315,7 @@ class SilentHomeHistoriesTest {
 
     private MissedChanges missed(Machine machine, ReaderPosition past) {
         List<MissedChanges> missed = new ArrayList<>();
-        story.replica(machine).readLocked(moment -> missed.add(moment.since(past, 100)));
+        machine.replica().readLocked(moment -> missed.add(moment.since(past, 100)));
         return missed.get(0);
     }
 
@@ -328,9 +327,9 @@ class SilentHomeHistoriesTest {
         int orphaned = HELD + (int) SimSettings.ORPHAN_TTL.toSeconds();
 
         story.pass(orphaned - 5);
-        assertThat(story.replica(one).has(key)).isTrue();
+        assertThat(one.replica().has(key)).isTrue();
         story.pass(15);
-        assertThat(story.replica(one).has(key)).isFalse();
-        assertThat(story.replica(other).has(key)).isFalse();
+        assertThat(one.replica().has(key)).isFalse();
+        assertThat(other.replica().has(key)).isFalse();
     }
 }

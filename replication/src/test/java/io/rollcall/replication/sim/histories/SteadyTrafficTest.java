@@ -25,7 +25,7 @@ class SteadyTrafficTest {
                 story.renew(story.machine(number % 3), ids[number]);
             }
         }
-        assertThat(story.replica(story.machine(0)).size()).isEqualTo(instances);
+        assertThat(story.machine(0).replica().size()).isEqualTo(instances);
         return bytes[0];
     }
 

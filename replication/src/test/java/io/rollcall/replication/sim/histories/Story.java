@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.record.InstanceRecord;
-import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
@@ -21,9 +20,7 @@ import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.sim.rules.Referee;
 import io.rollcall.replication.sim.rules.WriteLog;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -36,13 +33,13 @@ final class Story {
     final HandNetwork network = new HandNetwork(kernel);
     final Cluster cluster;
     private final WriteLog log = new WriteLog();
-    private final Referee referee;
+    final Referee referee;
     private final Chance chance = new Chance(1);
 
     private Story(SimSettings settings) {
         cluster = new Cluster(kernel, settings, network);
         referee = new Referee(cluster, List.of(), log);
-        kernel.observe(referee);
+        kernel.observe(referee::after);
     }
 
     /** Returns a cluster of running nodes that know each other and are idle. */
@@ -71,11 +68,6 @@ final class Story {
     /** Adds a machine whose node may have the name of another. */
     Machine add(String name, String address) {
         return cluster.add(name, new PeerAddress(address), chance.fork());
-    }
-
-    Replica replica(Machine machine) {
-        return Objects.requireNonNull(machine.life(), () -> machine + " is down")
-                .replica();
     }
 
     /** Cuts a machine off from all others, in both directions. */
@@ -108,31 +100,31 @@ final class Story {
     }
 
     RequestOutcome register(Machine at, Instance instance) {
-        return replica(at).register(registered(instance), RequestOrigin.CLIENT);
+        return at.replica().register(registered(instance), RequestOrigin.CLIENT);
     }
 
     RequestOutcome renew(Machine at, String id) {
-        return replica(at).renew(key(id), OptionalLong.empty(), null, RequestOrigin.CLIENT);
+        return at.replica().renew(key(id), OptionalLong.empty(), null, RequestOrigin.CLIENT);
     }
 
     RequestOutcome renew(Machine at, String id, long stamp) {
-        return replica(at).renew(key(id), OptionalLong.of(stamp), null, RequestOrigin.CLIENT);
+        return at.replica().renew(key(id), OptionalLong.of(stamp), null, RequestOrigin.CLIENT);
     }
 
     RequestOutcome cancel(Machine at, String id) {
-        return replica(at).cancel(key(id), RequestOrigin.CLIENT);
+        return at.replica().cancel(key(id), RequestOrigin.CLIENT);
     }
 
     // Results
 
     boolean shows(Machine machine, String id) {
-        return replica(machine).get(key(id)) != null;
+        return machine.replica().get(key(id)) != null;
     }
 
     /** Returns the content of the instance at a node; null if it is not shown there. */
     @Nullable
     String said(Machine machine, String id) {
-        LiveInstance shown = replica(machine).get(key(id));
+        LiveInstance shown = machine.replica().get(key(id));
         return shown == null ? null : shown.encoded().instance().metadata().get("says");
     }
 
@@ -147,30 +139,20 @@ final class Story {
     /** Returns the name of the instance's home, as {@code machine} knows it. */
     @Nullable
     String home(Machine machine, String id) {
-        InstanceRecord held = Objects.requireNonNull(machine.life()).record(key(id));
+        InstanceRecord held = machine.running().record(key(id));
         return held == null ? null : held.version().home().name();
     }
 
     long count(Machine machine, ReplicationCounter mechanism) {
-        return replica(machine).counters().of(mechanism);
+        return machine.replica().counters().of(mechanism);
     }
 
     /** Requires that all nodes hold the same records, and know all writes that their vectors cover. */
     void allAgree() {
         referee.vectorsAreSound();
         referee.sameEverywhere();
-        List<Integer> sizes = new ArrayList<>();
-        machines().stream()
-                .filter(machine -> machine.life() != null)
-                .forEach(machine -> sizes.add(replica(machine).size()));
+        List<Integer> sizes =
+                referee.lives().stream().map(life -> life.replica().size()).toList();
         assertThat(sizes).as("how many each node shows").allMatch(size -> size.equals(sizes.get(0)));
-    }
-
-    void vectorsAreSound() {
-        referee.vectorsAreSound();
-    }
-
-    void sameEverywhere() {
-        referee.sameEverywhere();
     }
 }

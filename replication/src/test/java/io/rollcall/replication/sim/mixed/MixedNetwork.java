@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -72,7 +73,12 @@ final class MixedNetwork {
 
     void send(Site from, PeerAddress address, List<Told> batch, Consumer<EurekaReply> whenDone) {
         Site to = site(address);
-        Once once = new Once(whenDone);
+        AtomicBoolean done = new AtomicBoolean();
+        Consumer<EurekaReply> once = reply -> {
+            if (!done.getAndSet(true)) {
+                whenDone.accept(reply);
+            }
+        };
         kernel.after(TIMEOUT, from.host(), () -> once.accept(new EurekaReply.Congested("nothing within 200 ms")));
         if (isLost(from.address(), address)) {
             trace.line(() -> "lost     " + from + " -> " + to + " " + batch);
@@ -94,23 +100,6 @@ final class MixedNetwork {
 
     private Site site(PeerAddress address) {
         return Objects.requireNonNull(sites.get(address), () -> "no node is at " + address);
-    }
-
-    private static final class Once implements Consumer<EurekaReply> {
-        private final Consumer<EurekaReply> whenDone;
-        private boolean done;
-
-        Once(Consumer<EurekaReply> whenDone) {
-            this.whenDone = whenDone;
-        }
-
-        @Override
-        public void accept(EurekaReply reply) {
-            if (!done) {
-                done = true;
-                whenDone.accept(reply);
-            }
-        }
     }
 
     /** Returns the transport from one run of a Rollcall node to Eureka servers. */

@@ -3,7 +3,6 @@ package io.rollcall.replication.sim.mixed;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.ReplicatorSettings;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
@@ -15,7 +14,6 @@ import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.sim.Trace;
 import io.rollcall.replication.sim.rules.Rule;
-import io.rollcall.replication.sim.rules.RuleBroken;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,8 +76,7 @@ final class MixedScenario {
         this.gaps = chance.of(0.4);
         this.network = new Network(kernel, chance.fork(), trace);
         this.mixed = new MixedNetwork(kernel, chance.fork(), trace);
-        this.cluster =
-                new Cluster(kernel, SimSettings.shortAges(false, ReplicatorSettings.DEFAULT.partBytes()), network);
+        this.cluster = new Cluster(kernel, SimSettings.SHORT_AGES, network);
         int nodes = gaps ? 2 : chance.oneOf(1, 2, 2, 3);
         Set<PeerAddress> oldAddresses = new LinkedHashSet<>();
         for (int number = 0; number < chance.oneOf(1, 2, 2); number++) {
@@ -274,7 +271,7 @@ final class MixedScenario {
                 continue;
             }
             if (told instanceof RollcallSite && told.isUp() && isTheSameLife(told, client)) {
-                require(told.shows(client.key()) != null, Rule.SHOWN_WHERE_IT_RENEWS, client + " is not shown there");
+                Rule.SHOWN_WHERE_IT_RENEWS.require(told.shows(client.key()) != null, client + " is not shown there");
             }
             if (gaps) {
                 ours.forEach(node -> requireShown(client, node));
@@ -292,9 +289,8 @@ final class MixedScenario {
             missingSince.remove(missing);
         } else {
             long since = missingSince.computeIfAbsent(missing, now -> kernel.now());
-            require(
+            Rule.FRESH_STAYS_SHOWN.require(
                     kernel.now() - since < SET_RIGHT_WITHIN,
-                    Rule.FRESH_STAYS_SHOWN,
                     client + " is missing at " + node + " since " + since / 1e9);
         }
     }
@@ -308,10 +304,8 @@ final class MixedScenario {
     /** Requires that each renewal is sent to every other server once, and that nothing else is sent in calm. */
     private void requireNoCircles(long items) {
         long renewals = fleet.size() * (LAST_LOOK.dividedBy(FleetClient.BEAT) + 1);
-        require(
-                items <= renewals * (sites.size() - 1),
-                Rule.ONE_MESSAGE_A_CHANGE,
-                items + " items for at most " + renewals + " renewals");
+        Rule.ONE_MESSAGE_A_CHANGE.require(
+                items <= renewals * (sites.size() - 1), items + " items for at most " + renewals + " renewals");
     }
 
     private void requireSame() {
@@ -323,23 +317,16 @@ final class MixedScenario {
                     // it belongs to. This was recorded from Eureka, and Rollcall does the same. Until the client
                     // registers again, the old content stays.
                     boolean mayBeStale = client.isOperated();
-                    require(
+                    Rule.SHOWN_AS_SAID.require(
                             shown != null
                                     && (mayBeStale
                                             || client.says()
                                                     .equals(shown.metadata().get("says"))),
-                            Rule.SHOWN_AS_SAID,
                             site + " shows " + shown + " of " + client + ", which says " + client.says());
                 } else {
-                    require(shown == null, Rule.GONE_AFTER_ITS_LEASE, site + " shows " + client);
+                    Rule.GONE_AFTER_ITS_LEASE.require(shown == null, site + " shows " + client);
                 }
             }
-        }
-    }
-
-    private static void require(boolean holds, Rule rule, String otherwise) {
-        if (!holds) {
-            throw new RuleBroken(rule, otherwise);
         }
     }
 }

@@ -76,10 +76,6 @@ final class RollcallSite implements Site {
         return machine;
     }
 
-    private Replica replica() {
-        return Objects.requireNonNull(machine.life()).replica();
-    }
-
     private static int status(RequestOutcome outcome) {
         if (outcome instanceof RequestOutcome.Done) {
             return 200;
@@ -91,27 +87,27 @@ final class RollcallSite implements Site {
 
     @Override
     public int register(RegisteredInstance incoming) {
-        return status(replica().register(incoming, RequestOrigin.CLIENT));
+        return status(machine.replica().register(incoming, RequestOrigin.CLIENT));
     }
 
     @Override
     public int renew(InstanceKey key, OptionalLong dirty) {
-        return status(replica().renew(key, dirty, null, RequestOrigin.CLIENT));
+        return status(machine.replica().renew(key, dirty, null, RequestOrigin.CLIENT));
     }
 
     @Override
     public int cancel(InstanceKey key) {
-        return status(replica().cancel(key, RequestOrigin.CLIENT));
+        return status(machine.replica().cancel(key, RequestOrigin.CLIENT));
     }
 
     @Override
     public int setStatus(InstanceKey key, InstanceStatus value) {
-        return status(replica().setStatus(key, value, OptionalLong.empty(), RequestOrigin.CLIENT));
+        return status(machine.replica().setStatus(key, value, OptionalLong.empty(), RequestOrigin.CLIENT));
     }
 
     @Override
     public int clearStatus(InstanceKey key, InstanceStatus fallback) {
-        return status(replica().clearStatus(key, fallback, OptionalLong.empty(), RequestOrigin.CLIENT));
+        return status(machine.replica().clearStatus(key, fallback, OptionalLong.empty(), RequestOrigin.CLIENT));
     }
 
     // Requests of old peers
@@ -123,7 +119,7 @@ final class RollcallSite implements Site {
     }
 
     private RequestOutcome take(Told item, Set<InstanceKey> registeredLast) {
-        Replica replica = replica();
+        Replica replica = machine.replica();
         return switch (item.action()) {
             case REGISTER -> {
                 // As in the HTTP layer of the server: a registration that is not marked as deleted is later than any
@@ -161,15 +157,15 @@ final class RollcallSite implements Site {
 
     @Override
     public @Nullable Instance shows(InstanceKey key) {
-        LiveInstance live = replica().get(key);
+        LiveInstance live = machine.replica().get(key);
         return live == null ? null : live.encoded().instance().withStatus(live.status());
     }
 
     @Override
     public List<RegisteredInstance> all() {
-        return replica().protocol().records().stream()
+        return machine.replica().protocol().records().stream()
                 .filter(InstanceRecord.class::isInstance)
-                .map(record -> replica().get(record.key()))
+                .map(record -> machine.replica().get(record.key()))
                 .filter(Objects::nonNull)
                 .map(Told::shown)
                 .toList();

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the rules, after each event or on request. */
-public final class Referee implements Kernel.Observer {
+public final class Referee {
     private final Kernel kernel;
     private final Cluster cluster;
     private final List<FleetClient> fleet;
@@ -42,7 +42,6 @@ public final class Referee implements Kernel.Observer {
 
     // After each event
 
-    @Override
     public void after(Kernel.@Nullable Host host) {
         if (host instanceof Machine machine) {
             check(machine);
@@ -350,14 +349,10 @@ public final class Referee implements Kernel.Observer {
     }
 
     public List<NodeLife> lives() {
-        List<NodeLife> lives = new ArrayList<>();
-        for (Machine machine : cluster.machines()) {
-            NodeLife life = machine.life();
-            if (life != null) {
-                lives.add(life);
-            }
-        }
-        return lives;
+        return cluster.machines().stream()
+                .filter(machine -> machine.life() != null)
+                .map(Machine::running)
+                .toList();
     }
 
     private static String held(NodeLife life, FleetClient client) {

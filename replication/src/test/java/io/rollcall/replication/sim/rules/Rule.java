@@ -48,6 +48,12 @@ public enum Rule {
         this.invariant = invariant;
     }
 
+    public void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new RuleBroken(this, otherwise);
+        }
+    }
+
     /** The number of the invariant in the description of the protocol. */
     public String invariant() {
         return invariant;

@@ -13,9 +13,11 @@ import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks the requests between nodes: each change is sent once to each peer, only by its writer, and a node has one pull
@@ -66,7 +68,7 @@ public final class TrafficRules implements Wiretap {
             others.add(pull);
         }
         if (kind == PeerRequest.Kind.BATCH && readsBatches) {
-            for (Dot dot : writes(kind, request)) {
+            for (Dot dot : writes(request)) {
                 if (!dot.writer().name().equals(sender.machine().name())) {
                     throw new RuleBroken(Rule.ONE_MESSAGE_A_CHANGE, sender + " passes on " + dot + " to " + to);
                 }
@@ -86,17 +88,20 @@ public final class TrafficRules implements Wiretap {
                 && readsBatches
                 && reply instanceof PeerReply.Answered answered
                 && isTaken(answered.answer())) {
-            writes(kind, request).forEach(dot -> delivered.add(new Delivery(dot, to)));
+            writes(request).forEach(dot -> delivered.add(new Delivery(dot, to)));
+        }
+    }
+
+    private static PeerRequest decoded(PeerRequest.Kind kind, byte[] request) {
+        try {
+            return PeerCodec.decodeRequest(kind, request).message();
+        } catch (MalformedMessageException bad) {
+            throw new AssertionError(bad);
         }
     }
 
     private static PullRequest pull(Machine to, byte[] request) {
-        try {
-            return new PullRequest(to, (PeerRequest.Pull)
-                    PeerCodec.decodeRequest(PeerRequest.Kind.PULL, request).message());
-        } catch (MalformedMessageException bad) {
-            throw new AssertionError(bad);
-        }
+        return new PullRequest(to, (PeerRequest.Pull) decoded(PeerRequest.Kind.PULL, request));
     }
 
     private static boolean isTaken(byte[] answer) {
@@ -108,20 +113,12 @@ public final class TrafficRules implements Wiretap {
         }
     }
 
-    private static Set<Dot> writes(PeerRequest.Kind kind, byte[] request) {
-        try {
-            Set<Dot> dots = new HashSet<>();
-            if (PeerCodec.decodeRequest(kind, request).message() instanceof PeerRequest.Batch batch) {
-                for (OutboxItem item : batch.items()) {
-                    if (item instanceof OutboxItem.Push push) {
-                        push.writes().forEach(write -> dots.add(dot(write)));
-                    }
-                }
-            }
-            return dots;
-        } catch (MalformedMessageException bad) {
-            throw new AssertionError(bad);
-        }
+    private static List<Dot> writes(byte[] batch) {
+        return ((PeerRequest.Batch) decoded(PeerRequest.Kind.BATCH, batch))
+                .items().stream()
+                        .flatMap(item -> item instanceof OutboxItem.Push push ? push.writes().stream() : Stream.empty())
+                        .map(TrafficRules::dot)
+                        .toList();
     }
 
     private static Dot dot(OutboxItem.Write write) {

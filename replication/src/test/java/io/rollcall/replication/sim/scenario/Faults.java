@@ -1,6 +1,9 @@
 package io.rollcall.replication.sim.scenario;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.Bias;
@@ -260,11 +263,16 @@ final class Faults {
         }
     }
 
-    /** Simulates memory that loses a record. */
+    /** Simulates memory that loses a live record of another home, which production code cannot do. */
     private void loseRecord() {
         NodeLife life = chance.oneOf(cluster.machines()).life();
         FleetClient client = chance.oneOf(fleet);
-        if (life != null && !client.isOwedBy(life) && BrokenMemory.lose(life.replica(), client.key())) {
+        InstanceRecord held = life == null || client.isOwedBy(life) ? null : life.record(client.key());
+        if (life != null
+                && held != null
+                && held.isLive()
+                && !held.version().home().equals(life.replica().self())) {
+            life.replica().parts().merger.drop(held);
             trace.line(() -> life + " loses " + client.key());
         }
     }
@@ -296,25 +304,13 @@ final class Faults {
         client.touched();
         int what = chance.below(4);
         trace.line(() -> "operator at " + life + ": " + what + " for " + client.key());
+        Replica replica = life.replica();
+        InstanceKey key = client.key();
         switch (what) {
-            case 0 ->
-                life.replica()
-                        .setStatus(
-                                client.key(),
-                                InstanceStatus.OUT_OF_SERVICE,
-                                OptionalLong.empty(),
-                                RequestOrigin.CLIENT);
-            case 1 ->
-                life.replica().clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
-            case 2 ->
-                life.replica()
-                        .clearStatus(client.key(), InstanceStatus.UNKNOWN, OptionalLong.empty(), RequestOrigin.CLIENT);
-            default ->
-                life.replica()
-                        .putMetadata(
-                                client.key(),
-                                Map.of("note", Integer.toString(chance.below(1_000))),
-                                RequestOrigin.CLIENT);
+            case 0 -> replica.setStatus(key, InstanceStatus.OUT_OF_SERVICE, OptionalLong.empty(), RequestOrigin.CLIENT);
+            case 1 -> replica.clearStatus(key, InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
+            case 2 -> replica.clearStatus(key, InstanceStatus.UNKNOWN, OptionalLong.empty(), RequestOrigin.CLIENT);
+            default -> replica.putMetadata(key, Map.of("note", "" + chance.below(1_000)), RequestOrigin.CLIENT);
         }
     }
 }

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Keys whose entries move to another store. Each machine learns this at its own time, while the instances continue to
@@ -81,9 +80,8 @@ final class MovingEntries {
     private List<NodeLife> running(Predicate<Machine> which) {
         return cluster.machines().stream()
                 .filter(which)
-                .filter(machine -> !machine.isStandingStill())
-                .map(Machine::life)
-                .flatMap(life -> life == null ? Stream.empty() : Stream.of(life))
+                .filter(machine -> machine.life() != null && !machine.isStandingStill())
+                .map(Machine::running)
                 .toList();
     }
 

@@ -9,7 +9,6 @@ import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.sim.Trace;
 import io.rollcall.replication.sim.rules.Rule;
-import io.rollcall.replication.sim.rules.RuleBroken;
 import java.time.Duration;
 import java.util.List;
 
@@ -43,14 +42,9 @@ final class NamesakeVisit {
         moving.keys().stream().filter(older.machine()::keeps).forEach(newer::keep);
         trace.line(() -> "another process starts as " + newer);
         newer.start(cluster, before + 1 + chance.below(100_000));
-        for (Machine machine : cluster.machines()) {
-            NodeLife life = machine.life();
-            if (life != null) {
-                life.peers(cluster.peersOf(machine));
-            }
-        }
+        cluster.announceAddresses();
         kernel.runFor(Duration.ofSeconds(30));
-        require(older.replica().fenced().isPresent(), older + " goes on beside its namesake");
+        Rule.ONE_OF_A_NAME.require(older.replica().fenced().isPresent(), older + " goes on beside its namesake");
         for (int i = 0; i < 3; i++) {
             chance.oneOf(fleet).update();
             chance.oneOf(fleet).cancel();
@@ -59,16 +53,10 @@ final class NamesakeVisit {
         trace.line(() -> "the other process ends");
         newer.crash();
         kernel.runFor(Duration.ofSeconds(45));
-        require(
+        Rule.ONE_OF_A_NAME.require(
                 older.replicator().view().ready() && older.replica().self().incarnation() > before,
                 older + " has not returned: " + older.replicator().notReadyBecause());
         // All clients have renewed by then.
         kernel.runFor(FleetClient.LEASE.plusSeconds(15));
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new RuleBroken(Rule.ONE_OF_A_NAME, otherwise);
-        }
     }
 }

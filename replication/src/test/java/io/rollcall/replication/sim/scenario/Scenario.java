@@ -2,8 +2,8 @@ package io.rollcall.replication.sim.scenario;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.Bias;
 import io.rollcall.replication.sim.Chance;
@@ -112,7 +112,7 @@ final class Scenario {
 
     private Report run() {
         try {
-            kernel.observe(referee);
+            kernel.observe(referee::after);
             start();
             runChaos();
             runCalm();
@@ -228,15 +228,14 @@ final class Scenario {
         kernel.runUntil(calm + Duration.ofSeconds(200).toNanos());
         if (!plan.selfPreservation()) {
             referee.silentAreGone(Duration.ofSeconds(98).plus(plan.silentHome()).toNanos());
-        }
-        if (plan.selfPreservation()) {
+        } else {
             // Self-preservation prefers a stale instance to a missing one, but this test knows that the instances are
             // gone.
-            referee.lives().forEach(life -> life.replica().releaseProtection());
+            referee.lives().forEach(Scenario::releaseProtection);
         }
         kernel.runUntil(calm + Duration.ofSeconds(Plan.CALM_SECONDS).toNanos());
         if (plan.selfPreservation()) {
-            referee.lives().forEach(life -> life.replica().releaseProtection());
+            referee.lives().forEach(Scenario::releaseProtection);
             kernel.runFor(Duration.ofSeconds(100));
         }
         becomesSame(5);
@@ -289,7 +288,7 @@ final class Scenario {
             referee.gone(dead);
         }
         kernel.runUntil(began + plan.silentHome().minusSeconds(2).toNanos());
-        kernel.observe(referee);
+        kernel.observe(referee::after);
         kernel.runFor(Duration.ofSeconds(15));
         referee.silentAreGone(plan.silentHome().plusSeconds(10).toNanos());
         silent.start(cluster);
@@ -327,7 +326,7 @@ final class Scenario {
             referee.knowsIfReady(started, shown);
         });
         kernel.runFor(Duration.ofSeconds(15));
-        kernel.observe(referee);
+        kernel.observe(referee::after);
     }
 
     /**
@@ -345,11 +344,11 @@ final class Scenario {
     private void operate(FleetClient client) {
         Machine here = chance.oneOf(cluster.machines());
         Machine there = chance.oneOf(cluster.machines());
-        replica(here).clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
+        here.replica().clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
         kernel.runFor(Duration.ofSeconds(3));
-        replica(here)
+        here.replica()
                 .setStatus(client.key(), InstanceStatus.OUT_OF_SERVICE, OptionalLong.empty(), RequestOrigin.CLIENT);
-        replica(there).putMetadata(client.key(), Map.of("note", "calm"), RequestOrigin.CLIENT);
+        there.replica().putMetadata(client.key(), Map.of("note", "calm"), RequestOrigin.CLIENT);
         kernel.runFor(Duration.ofSeconds(3));
         referee.everywhere(
                 client,
@@ -358,7 +357,7 @@ final class Scenario {
                         && shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE);
         referee.everywhere(client, "the metadata", shown -> "calm"
                 .equals(shown.encoded().instance().metadata().get("note")));
-        replica(there).clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
+        there.replica().clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
         kernel.runFor(Duration.ofSeconds(3));
         referee.everywhere(
                 client,
@@ -366,11 +365,8 @@ final class Scenario {
                 shown -> shown.status() == InstanceStatus.UP && shown.overriddenStatus() == InstanceStatus.UNKNOWN);
     }
 
-    private static Replica replica(Machine machine) {
-        NodeLife life = machine.life();
-        if (life == null) {
-            throw new IllegalStateException(machine + " is down in calm");
-        }
-        return life.replica();
+    private static void releaseProtection(NodeLife life) {
+        life.replica().releaseProtection(Namespace.PUBLIC);
+        life.replica().releaseSilentHomes();
     }
 }

@@ -2,10 +2,9 @@ package io.rollcall.replication.sim.scenario;
 
 import io.rollcall.replication.sim.Trace;
 import io.rollcall.replication.sim.rules.RuleBroken;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -59,30 +58,24 @@ public final class Seeds {
         AtomicLong runs = new AtomicLong();
         int workers = Math.min(count, Runtime.getRuntime().availableProcessors());
         AtomicLong next = new AtomicLong(first);
-        List<Map<String, Long>> counters = IntStream.range(0, workers)
-                .parallel()
-                .mapToObj(worker -> {
-                    Map<String, Long> mine = new TreeMap<>();
-                    for (long seed = next.getAndIncrement();
-                            seed < first + count && failure.get() == null;
-                            seed = next.getAndIncrement()) {
-                        try {
-                            Scenario.Report report = Scenario.run(seed, Trace.off());
-                            requireLongEnough(seed, report);
-                            report.counters().forEach((name, times) -> mine.merge(name, times, Long::sum));
-                            runs.incrementAndGet();
-                        } catch (RuleBroken broken) {
-                            Failure mineToo = new Failure(seed, broken);
-                            failure.accumulateAndGet(
-                                    mineToo, (one, other) -> one == null || other.seed < one.seed ? other : one);
-                        }
-                    }
-                    return mine;
-                })
-                .toList();
-        Map<String, Long> all = new TreeMap<>();
-        counters.forEach(each -> each.forEach((name, times) -> all.merge(name, times, Long::sum)));
-        return new Outcome(runs.get(), all, Optional.ofNullable(failure.get()));
+        Map<String, Long> counters = new ConcurrentSkipListMap<>();
+        IntStream.range(0, workers).parallel().forEach(worker -> {
+            for (long seed = next.getAndIncrement();
+                    seed < first + count && failure.get() == null;
+                    seed = next.getAndIncrement()) {
+                try {
+                    Scenario.Report report = Scenario.run(seed, Trace.off());
+                    requireLongEnough(seed, report);
+                    report.counters().forEach((name, times) -> counters.merge(name, times, Long::sum));
+                    runs.incrementAndGet();
+                } catch (RuleBroken broken) {
+                    failure.accumulateAndGet(
+                            new Failure(seed, broken),
+                            (one, other) -> one == null || other.seed < one.seed ? other : one);
+                }
+            }
+        });
+        return new Outcome(runs.get(), counters, Optional.ofNullable(failure.get()));
     }
 
     private static void requireLongEnough(long seed, Scenario.Report report) {

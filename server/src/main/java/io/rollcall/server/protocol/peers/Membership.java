@@ -103,8 +103,8 @@ final class Membership implements Feature.Part, Peers {
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 settings(config, node.budget()),
-                node.deliveries()::watching);
-        replicator.onAcknowledged(acknowledgements::add);
+                node.deliveries()::watching,
+                acknowledgements::add);
         Lookup lookup =
                 new Lookup(new JdkDns(), AddressForm.NODE, tls.outgoing().isPresent() ? "https" : "http");
         discovery = new Discovery(config.get(Keys.PEERS), lookup, environment.loop("peer-lookups"), this::told);
@@ -202,12 +202,12 @@ final class Membership implements Feature.Part, Peers {
 
     @Override
     public void ask(PeerRequest.DeliveryQuery query, Consumer<Map<String, Optional<PeerAnswer.Watching>>> whenAll) {
-        replicator.queryDelivery(query, whenAll);
+        replicator.askAll(query, PeerAnswer.Watching.class, whenAll);
     }
 
     @Override
     public void inquire(PeerRequest.Inquiry inquiry, Consumer<Map<String, Optional<PeerAnswer.Insight>>> whenAll) {
-        replicator.inquire(inquiry, whenAll);
+        replicator.askAll(inquiry, PeerAnswer.Insight.class, whenAll);
     }
 
     @Override

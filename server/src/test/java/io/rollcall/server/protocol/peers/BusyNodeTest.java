@@ -11,10 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +24,7 @@ class BusyNodeTest {
     private static final int QUEUE = 2;
     private static final int ASKED = 10;
 
-    private final CountDownLatch done = new CountDownLatch(1);
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final Receiver receiver = new Receiver(
             ClusterSecret.of(Sender.SECRET),
             Map.of("workers", Integer.toString(WORKERS), "limits.queue", Integer.toString(QUEUE)),
@@ -36,7 +34,7 @@ class BusyNodeTest {
 
     @AfterEach
     void close() {
-        done.countDown();
+        done.complete(null);
         clients.shutdownNow();
         sender.close();
         receiver.close();
@@ -79,13 +77,7 @@ class BusyNodeTest {
 
     @Test
     void peers_are_answered_while_clients_find_all_queues_full() {
-        receiver.whenAsked = () -> {
-            try {
-                assertThat(done.await(30, TimeUnit.SECONDS)).isTrue();
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        };
+        receiver.whenAsked = done::join;
         var reads = occupy("GET", "/eureka/status", "");
         var changes = occupy("POST", "/eureka/apps/A", "{}");
 
@@ -94,7 +86,7 @@ class BusyNodeTest {
         }
 
         assertThat(answered(reads) + answered(changes)).isEqualTo(2L * (ASKED - WORKERS - QUEUE));
-        done.countDown();
+        done.complete(null);
         assertEnded(reads, 200);
         // These requests were accepted, and then refused because the body is not an instance.
         assertEnded(changes, 400);

@@ -21,8 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes that call each other with https. */
+/** Nodes that call each other with https. */
 class ClusterOverTlsTest {
+    private static final String BY_ADDRESS = "https://127.0.0.1:";
 
     /** Starts now, because the certificates are valid now. */
     private final VirtualTime time = new VirtualTime(Instant.now());
@@ -36,14 +37,10 @@ class ClusterOverTlsTest {
         this.authority = TestAuthority.create(folder, "authority");
     }
 
-    private List<HttpTarget> start(TestIdentity identity, Path trusted) throws Exception {
-        return start(identity, trusted, "https://127.0.0.1:");
-    }
-
     /** @param peer how each node names its peers, without the port */
-    private List<HttpTarget> start(TestIdentity identity, Path trusted, String peer) throws Exception {
+    private List<HttpTarget> start(int count, TestIdentity identity, Path trusted, String peer) throws Exception {
         Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
-        List<Integer> ports = Ports.free(3);
+        List<Integer> ports = Ports.free(count);
         String peers = ports.stream().map(port -> peer + port).collect(Collectors.joining(","));
         List<HttpTarget> targets = new ArrayList<>();
         for (int port : ports) {
@@ -70,7 +67,7 @@ class ClusterOverTlsTest {
     @Test
     void writes_renewals_and_new_certificates_reach_every_node() throws Exception {
         TestIdentity identity = authority.issue("nodes");
-        List<HttpTarget> targets = start(identity, authority.certificate());
+        List<HttpTarget> targets = start(3, identity, authority.certificate(), BY_ADDRESS);
         for (HttpTarget target : targets) {
             time.passUntil(
                     "the mesh is whole",
@@ -101,7 +98,7 @@ class ClusterOverTlsTest {
 
     @Test
     void the_certificate_of_a_peer_found_by_a_dns_name_needs_that_name_but_no_address() throws Exception {
-        start(authority.issue("nodes", "dns:localhost", 100), authority.certificate(), "dns:localhost:");
+        start(2, authority.issue("nodes", "dns:localhost", 100), authority.certificate(), "dns:localhost:");
 
         nodes.get(0).register(Instances.registered(Instances.up("SHOP", "s-1")));
 
@@ -111,7 +108,7 @@ class ClusterOverTlsTest {
     @Test
     void a_peer_with_a_certificate_of_a_foreign_authority_is_refused_with_the_cause() throws Exception {
         TestAuthority foreign = TestAuthority.create(folder, "foreign");
-        List<HttpTarget> targets = start(authority.issue("nodes"), foreign.certificate());
+        List<HttpTarget> targets = start(2, authority.issue("nodes"), foreign.certificate(), BY_ADDRESS);
         time.passUntil("the cause", () -> targets.get(0)
                 .json("/api/v1/cluster")
                 .path("mesh")

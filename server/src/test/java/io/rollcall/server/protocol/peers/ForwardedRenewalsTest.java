@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,14 +65,7 @@ class ForwardedRenewalsTest {
     }
 
     private void assertCounted(String name, long times) {
-        Map<String, Long> counted = new TreeMap<>(nodes.counters());
-        before.forEach((each, earlier) -> counted.merge(each, -earlier, Long::sum));
-        counted.values().removeIf(count -> count == 0);
-        if (times == 0) {
-            assertThat(counted).doesNotContainKey(name);
-        } else {
-            assertThat(counted).containsEntry(name, times);
-        }
+        assertThat(counted(name)).as(name).isEqualTo(times);
     }
 
     /** Waits until node n reports the failed request, which must not count for the next test. */

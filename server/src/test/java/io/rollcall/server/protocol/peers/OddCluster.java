@@ -12,13 +12,10 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.ReplicatorSettings;
-import io.rollcall.replication.distro.DistroProtocol;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.record.RegistryRecord;
-import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
@@ -28,7 +25,6 @@ import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
@@ -77,18 +73,15 @@ public final class OddCluster implements AutoCloseable {
                 new DigestKey(3, 4),
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
-                new PeerHttpClient(PeerHttpClient.settings(io).build(), io, loop),
-                secret,
-                odd::self,
-                new SecureRandom(),
-                HttpPeerTransport.MAX_ANSWER_BYTES);
+                Sender.client(io, loop), secret, odd::self, new SecureRandom(), HttpPeerTransport.MAX_ANSWER_BYTES);
         oddReplicator = new PeerReplicator(
                 odd,
                 sending.apply(time.waitingFor(transport)),
                 loop,
                 new SplittableRandom(1),
                 ReplicatorSettings.DEFAULT,
-                query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO));
+                query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO),
+                nanos -> {});
         signing = new SigningPeer(secret, oddReplicator::answer);
         mock = new WireMockServer(
                 wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(signing));
@@ -210,13 +203,7 @@ public final class OddCluster implements AutoCloseable {
 
     /** Returns a record of the odd node. */
     public InstanceRecord oddRecord(String id) {
-        PeerAnswer.Part all = new DistroProtocol(odd).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1 << 24);
-        for (RegistryRecord record : all.records()) {
-            if (record instanceof InstanceRecord instance && record.key().equals(key(id))) {
-                return instance;
-            }
-        }
-        throw new AssertionError("the odd node has no " + id);
+        return odd.parts().state.table().requireInstance(key(id));
     }
 
     /** Encodes an answer of the odd node. */

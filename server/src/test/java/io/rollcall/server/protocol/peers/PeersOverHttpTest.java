@@ -9,7 +9,6 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.process.Wiretap;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.Ports;
@@ -25,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,16 +32,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sender and a receiver over real HTTP. Some tests put a proxy between them that records or modifies the bytes. */
 class PeersOverHttpTest {
-    private final List<String> asked = new CopyOnWriteArrayList<>();
+    private static final ClusterSecret SECRET = ClusterSecret.of(Sender.SECRET);
+    private static final List<String> asked = new CopyOnWriteArrayList<>();
+
+    @AutoClose
+    private static final Receiver shared = new Receiver(PeersOverHttpTest::echo);
+
     private final Sender sender = new Sender();
+    /** The receiver of a test that needs other settings. */
     private @Nullable Receiver running;
+
     private @Nullable Wiretap listening;
 
+    private void start(@Nullable ClusterSecret secret, Map<String, String> settings) {
+        running = new Receiver(secret, settings, PeersOverHttpTest::echo);
+    }
+
     private Receiver receiver() {
-        if (running == null) {
-            running = new Receiver(this::echo);
-        }
-        return running;
+        return running == null ? shared : running;
     }
 
     /** Returns a connection to the receiver that the test can observe and modify. */
@@ -52,7 +60,7 @@ class PeersOverHttpTest {
         return listening;
     }
 
-    private byte[] echo(PeerRequest.Kind kind, byte[] message) throws MalformedMessageException {
+    private static byte[] echo(PeerRequest.Kind kind, byte[] message) throws MalformedMessageException {
         String text = new String(message, StandardCharsets.UTF_8);
         asked.add(kind.path() + " " + text);
         if (text.equals("garbage")) {
@@ -66,6 +74,7 @@ class PeersOverHttpTest {
 
     @AfterEach
     void stop() {
+        asked.clear();
         sender.close();
         if (listening != null) {
             listening.close();
@@ -104,6 +113,7 @@ class PeersOverHttpTest {
 
     @Test
     void many_messages_at_once_share_one_hello() {
+        start(SECRET, Map.of());
         List<CompletableFuture<PeerReply>> replies = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             replies.add(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, bytes("m" + i)));
@@ -161,30 +171,23 @@ class PeersOverHttpTest {
 
     @Test
     void a_restarted_peer_gets_a_new_session_without_a_failed_request() {
-        int port = Ports.free();
-        Map<String, String> samePort = Map.of("port", String.valueOf(port));
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), samePort, this::echo);
-        assertAnswered(sender.send(port, "one"), "batch says one");
-        receiver().close();
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), samePort, this::echo);
+        // The sender keeps no connection, because a request could still use one that the restart has closed.
+        wire().changeBack(text -> text.replaceFirst("^(HTTP/1.1 .*\r\n)", "$1Connection: close\r\n"));
+        assertAnswered(sender.send(wire().port(), "one"), "batch says one");
+        start(SECRET, Map.of());
+        wire().leadTo(receiver().port());
 
-        // Requests in flight during the restart may be lost. Requests to the new node are not.
-        PeerReply reply = sender.send(port, "two");
-        if (reply instanceof PeerReply.Failed) {
-            reply = sender.send(port, "two");
-        }
-
-        assertAnswered(reply, "batch says two");
+        assertAnswered(sender.send(wire().port(), "two"), "batch says two");
         assertThat(receiver().refused(PeerRefusal.SESSION)).isEqualTo(1);
     }
 
     @Test
     void the_message_distinguishes_a_wrong_secret_from_a_peer_that_is_down() {
-        running = new Receiver(ClusterSecret.of("another secret of the same length, or so"), Map.of(), this::echo);
+        start(ClusterSecret.of("another secret of the same length, or so"), Map.of());
 
-        assertFailed(sender.send(running.port(), "hi"), "does not accept our secret", "--cluster-secret-file");
+        assertFailed(sender.send(receiver().port(), "hi"), "does not accept our secret", "--cluster-secret-file");
 
-        assertThat(running.refused(PeerRefusal.SECRET)).isEqualTo(1);
+        assertThat(receiver().refused(PeerRefusal.SECRET)).isEqualTo(1);
         assertThat(asked).isEmpty();
         assertFailed(sender.send(Ports.free(), "hi"), "cannot connect");
     }
@@ -198,11 +201,11 @@ class PeersOverHttpTest {
                 ClusterSecret.of(old, fresh),
                 ClusterSecret.of(fresh, old),
                 ClusterSecret.of(fresh));
-        for (int step = 0; step < 3; step++) {
-            for (int from = step; from <= step + 1; from++) {
-                for (int to = step; to <= step + 1; to++) {
-                    try (Sender one = new Sender(steps.get(from));
-                            Receiver other = new Receiver(steps.get(to), Map.of(), this::echo)) {
+        for (int to = 0; to < steps.size(); to++) {
+            try (Receiver other = new Receiver(steps.get(to), Map.of(), PeersOverHttpTest::echo)) {
+                // Two nodes are at most one step apart.
+                for (ClusterSecret from : steps.subList(Math.max(to - 1, 0), Math.min(to + 2, steps.size()))) {
+                    try (Sender one = new Sender(from)) {
                         assertAnswered(one.send(other.port(), "hi"), "batch says hi");
                     }
                 }
@@ -212,9 +215,9 @@ class PeersOverHttpTest {
 
     @Test
     void a_node_without_a_cluster_refuses_peers() {
-        running = new Receiver(null, Map.of(), this::echo);
+        start(null, Map.of());
 
-        assertFailed(sender.send(running.port(), "hi"), "takes part in no cluster (403)");
+        assertFailed(sender.send(receiver().port(), "hi"), "takes part in no cluster (403)");
     }
 
     @Test
@@ -229,33 +232,32 @@ class PeersOverHttpTest {
 
     @Test
     void a_message_above_the_receivers_limit_is_refused_and_no_setting_lowers_that_limit() {
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.batch-kib", "16"), this::echo);
+        start(SECRET, Map.of("limits.batch-kib", "16"));
         int limit = 8 << 20;
 
         assertFailed(
-                sender.send(running.port(), "x".repeat(limit + 1)),
+                sender.send(receiver().port(), "x".repeat(limit + 1)),
                 "too large for it (413)",
                 "more than " + limit + " bytes");
         assertThat(asked).isEmpty();
-        assertAnswered(sender.send(running.port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
+        assertAnswered(sender.send(receiver().port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
     }
 
     @Test
     void an_uncompressed_message_above_the_receivers_limit_is_refused() {
-        byte[] noise = noise((8 << 20) + 1);
-        PeerAddress peer = Sender.at(receiver().port());
+        assertAnswered(sender.send(wire().port(), "hi"), "batch says hi");
+        // Only announced: the JDK's client loses the answer if the receiver closes the connection during the body.
+        wire().changeThere(text -> text.replace("Content-Length: 0", "Content-Length: " + ((8 << 20) + 1)));
 
-        // The JDK's client loses the answer if the receiver closes the connection while the body is still being sent.
-        Eventually.asserted(() -> assertFailed(
-                Sender.await(sender.begin(peer, PeerRequest.Kind.BATCH, noise)), "too large for it (413)"));
-        assertThat(asked).isEmpty();
+        assertFailed(sender.send(wire().port(), ""), "too large for it (413)");
+        assertThat(asked).containsExactly("batch hi");
     }
 
     @Test
     void an_answer_above_the_senders_limit_is_refused_compressed_or_not() {
         byte[] noise = noise(Sender.MOST_ANSWER_BYTES + 1);
         running = new Receiver((kind, message) -> kind == PeerRequest.Kind.PULL ? noise : new byte[noise.length]);
-        PeerAddress peer = Sender.at(running.port());
+        PeerAddress peer = Sender.at(receiver().port());
 
         assertFailed(sender.send(peer, PeerRequest.Kind.PULL, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
         assertFailed(sender.send(peer, PeerRequest.Kind.BATCH, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
@@ -266,12 +268,13 @@ class PeersOverHttpTest {
         assertAnswered(sender.send(wire().port(), "once"), "batch says once");
         String heard = wire().heardThere();
         String request = heard.substring(heard.indexOf("POST /replication/v1/batch"));
+        long before = receiver().refused(PeerRefusal.NUMBER);
 
         String again = ask(request).toString();
 
         assertThat(again).startsWith("HTTP/1.1 401").contains("Rollcall-Peer error=\"number\"");
         assertThat(asked).containsExactly("batch once");
-        assertThat(receiver().refused(PeerRefusal.NUMBER)).isEqualTo(1);
+        assertThat(receiver().refused(PeerRefusal.NUMBER)).isEqualTo(before + 1);
 
         String hello = heard.substring(0, heard.indexOf("POST /replication/v1/batch"));
         assertThat(ask(hello).toString()).startsWith("HTTP/1.1 401").doesNotContain("Authentication-Info");
@@ -279,12 +282,13 @@ class PeersOverHttpTest {
 
     @Test
     void a_modified_request_is_refused_and_has_no_effect() {
+        long before = receiver().refused(PeerRefusal.SIGNATURE);
         wire().changeThere(text -> text.replace("pay a", "pay b"));
 
         assertFailed(sender.send(wire().port(), "pay a"), "does something between change requests");
 
         assertThat(asked).isEmpty();
-        assertThat(receiver().refused(PeerRefusal.SIGNATURE)).isEqualTo(1);
+        assertThat(receiver().refused(PeerRefusal.SIGNATURE)).isEqualTo(before + 1);
     }
 
     @Test
@@ -353,11 +357,13 @@ class PeersOverHttpTest {
                 "OPTIONS /replication/v1/batch HTTP/1.1\r\nHost: b\r\n\r\n"
             })
     void requests_without_valid_credentials_are_refused_and_counted(String request) throws Exception {
+        long before = receiver().refused(PeerRefusal.NO_CREDENTIALS);
+
         String answer = ask(request).toString();
 
         assertThat(answer).startsWith("HTTP/1.1 401").contains("no credentials of a peer came with it");
         assertThat(asked).isEmpty();
-        assertThat(receiver().refused(PeerRefusal.NO_CREDENTIALS)).isEqualTo(1);
+        assertThat(receiver().refused(PeerRefusal.NO_CREDENTIALS)).isEqualTo(before + 1);
     }
 
     @Test
@@ -377,16 +383,15 @@ class PeersOverHttpTest {
 
     @Test
     void a_late_or_incomplete_body_has_no_effect() throws Exception {
-        running = new Receiver(ClusterSecret.of(Sender.SECRET), Map.of("limits.body-time", "2s"), this::echo);
-        assertAnswered(sender.send(wire().port(), "first"), "batch says first");
-        wire().heardThere();
+        start(SECRET, Map.of("limits.body-time", "100ms"));
+        // The other messages are empty, so that the limit cannot end them.
+        assertAnswered(sender.send(wire().port(), ""), "batch says ");
         // Reuses the sender's valid number in a request whose body is shorter than its declared length.
         wire().changeThere(text -> text.replaceFirst("Content-Length: 6", "Content-Length: 9"));
         assertThat(sender.send(wire().port(), "second")).isInstanceOf(PeerReply.Failed.class);
 
-        assertThat(asked).containsExactly("batch first");
-        wire().changeThere(text -> text);
-        assertAnswered(sender.send(wire().port(), "third"), "batch says third");
+        assertThat(asked).containsExactly("batch ");
+        assertAnswered(sender.send(wire().port(), ""), "batch says ");
     }
 
     @Test

@@ -20,7 +20,6 @@ final class Receiver implements AutoCloseable {
     volatile Runnable whenAsked = () -> {};
 
     Receiver(@Nullable ClusterSecret secret, Map<String, String> values, PeerResource.Handler answers) {
-
         gate = secret == null ? null : new PeerGate(secret, new SecureRandom(), System::nanoTime);
         node = LocalNode.with(values).peers(new Answers(answers)).start();
     }

@@ -2,16 +2,20 @@ package io.rollcall.server.protocol.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -40,11 +44,13 @@ public final class Sender implements AutoCloseable {
 
     Sender(ClusterSecret secret) {
         transport = new HttpPeerTransport(
-                new PeerHttpClient(PeerHttpClient.settings(executor).build(), executor, loop),
-                secret,
-                () -> SELF,
-                new SecureRandom(),
-                MOST_ANSWER_BYTES);
+                client(executor, loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
+    }
+
+    /** The time-out for connections is real time, which a busy machine could exceed. */
+    static PeerHttpClient client(Executor executor, Loop loop) {
+        HttpClient.Builder settings = PeerHttpClient.settings(executor).connectTimeout(Duration.ofMinutes(1));
+        return new PeerHttpClient(settings.build(), executor, loop);
     }
 
     public static PeerAddress at(int port) {

@@ -67,7 +67,9 @@ public final class ViewFixtures {
 
     /** Synchronized because a {@link LeaseBook} is not thread-safe. */
     private static synchronized Lease lease(InstanceKey key) {
-        return LEASES.start(key, LeaseTerms.DEFAULT, 0, 1, 1);
+        Lease lease = LEASES.create(key, LeaseTerms.DEFAULT, 0, 1, 1);
+        LEASES.adopt(lease);
+        return lease;
     }
 
     /** Publishes instances with ascending ids in the given number of applications. */

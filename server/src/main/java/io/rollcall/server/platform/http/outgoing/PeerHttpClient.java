@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -49,12 +49,8 @@ public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop 
 
     /** Builds the client with the first request. A node without peers starts faster, because TLS takes long to set up. */
     public static Supplier<HttpClient> lazily(HttpClient.Builder settings) {
-        AtomicReference<@Nullable HttpClient> built = new AtomicReference<>();
-        return () -> {
-            synchronized (built) {
-                return built.updateAndGet(known -> known == null ? settings.build() : known);
-            }
-        };
+        Map<HttpClient.Builder, HttpClient> built = new ConcurrentHashMap<>();
+        return () -> built.computeIfAbsent(settings, HttpClient.Builder::build);
     }
 
     public sealed interface Result {}

@@ -100,7 +100,10 @@ public final class EurekaReplication implements Feature.Part {
                         ownAddress(bind))),
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
-                EurekaPeerSettings.DEFAULT.with(config.get(Keys.EUREKA_PEERS_DELAY), config.get(Keys.LIMIT_INSTANCES)));
+                new EurekaPeerSettings(
+                        config.get(Keys.EUREKA_PEERS_DELAY),
+                        EurekaPeerSettings.DEFAULT.bound(),
+                        config.get(Keys.LIMIT_INSTANCES)));
         Lookup lookup = new Lookup(new JdkDns(), AddressForm.EUREKA, "http");
         this.discovery = new Discovery(config.get(Keys.EUREKA_PEERS), lookup, lookups, this::named);
         this.hosts = new PeerHosts(bind);
@@ -130,7 +133,6 @@ public final class EurekaReplication implements Feature.Part {
         if (!isConfigured()) {
             return;
         }
-
         peers.start();
         discovery.start();
         trusted.ifPresent(file -> file.watch(lookups, lookups::execute));
@@ -238,7 +240,7 @@ public final class EurekaReplication implements Feature.Part {
                 config.setting(Keys.EUREKA_PEERS).source(),
                 peers.droppedChanges(),
                 node.registry().eurekaPeers().totals(),
-                peers.knownOnlyThroughThem());
+                node.core().replica().leases().renewedOnlyByEurekaPeers());
     }
 
     /** Sends the last changes, for one second at most, and stops. */

@@ -19,6 +19,8 @@ import com.github.tomakehurst.wiremock.extension.ResponseTransformerV2;
 import com.github.tomakehurst.wiremock.http.Fault;
 import com.github.tomakehurst.wiremock.http.Response;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
+import io.rollcall.server.node.HandMadePeers;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.testkit.Eventually;
@@ -217,11 +219,20 @@ class OldPeerOverHttpTest {
 
     @Test
     void the_last_changes_are_sent_when_the_node_stops() {
-        NodeBeside node = node(address(), Map.of("eureka-peers-delay", "5s"));
-        time.passUntil(node::isReady);
-        node.register(instance("o-1"));
-        node.close();
-        Eventually.until(() -> !batches().isEmpty());
+        // The peers close after the Eureka servers. They keep the node's threads alive, which a busy machine may need.
+        HandMadePeers patient = new HandMadePeers((query, whenAll) -> {}) {
+            @Override
+            public void close() {
+                Eventually.until(() -> !batches().isEmpty());
+            }
+        };
+        try (LocalNode node = LocalNode.with("eureka-peers=" + address(), "eureka-peers-delay=5s")
+                .on(time)
+                .peers(patient)
+                .start()) {
+            time.passUntil(() -> node.get("/health/ready").status() == 200);
+            node.register(instance("o-1"));
+        }
         assertThat(batches()).hasSize(1).allMatch(batch -> batch.contains("\"action\":\"Register\""));
     }
 

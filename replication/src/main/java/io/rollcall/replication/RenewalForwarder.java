@@ -1,7 +1,9 @@
-package io.rollcall.replication.peer;
+package io.rollcall.replication;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.peer.PeerLink;
+import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -13,40 +15,33 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards renewals to the homes of their instances, in batches. The client already has its answer.
  *
  * <p>Any thread may call {@link #offer}; the rest is confined to the replicator's loop.
  */
-public final class RenewalForwarder {
+final class RenewalForwarder {
     /** How long a renewal waits for others to the same home. */
     private static final Duration LINGER = Duration.ofMillis(20);
 
     private static final int MAX_BATCH = 500;
 
+    private final PeerReplicator replicator;
     private final PeerLinks links;
     private final Loop loop;
     private final Duration timeout;
-    private final BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers;
     private final ConcurrentLinkedQueue<InstanceRecord> offered = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    /** @param answers receives the home's answer to each renewal; null if there is none in time */
-    public RenewalForwarder(
-            PeerLinks links,
-            Loop loop,
-            Duration timeout,
-            BiConsumer<InstanceKey, PeerAnswer.Forwarded.@Nullable Result> answers) {
-        this.answers = answers;
+    RenewalForwarder(PeerReplicator replicator, PeerLinks links, Loop loop, Duration timeout) {
+        this.replicator = replicator;
         this.links = links;
         this.loop = loop;
         this.timeout = timeout;
     }
 
-    public void offer(InstanceRecord renewed) {
+    void offer(InstanceRecord renewed) {
         offered.add(renewed);
         if (scheduled.compareAndSet(false, true)) {
             loop.after(LINGER, this::send);
@@ -71,8 +66,8 @@ public final class RenewalForwarder {
     }
 
     private void send(PeerRequest.Forward request) {
-        PeerLink link = links.to(request.home().name());
-        if (link == null || !link.isAnswering() || links.isStopped()) {
+        PeerLink link = links.answering(request.home());
+        if (link == null) {
             end(request, List.of());
             return;
         }
@@ -96,7 +91,7 @@ public final class RenewalForwarder {
         boolean complete = results.size() == request.renewals().size();
         for (int i = 0; i < request.renewals().size(); i++) {
             InstanceKey key = request.renewals().get(i).key();
-            answers.accept(key, complete ? results.get(i) : null);
+            replicator.homeAnswered(key, complete ? results.get(i) : null);
         }
     }
 }
