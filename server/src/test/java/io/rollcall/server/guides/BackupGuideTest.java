@@ -9,10 +9,12 @@ import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the page about backups, as printed except for hosts and folders. */
+@Tag("system")
 class BackupGuideTest {
     private static final Guide GUIDE = new Guide("docs/backup.md");
     private static final String ENTRY = "/api/v1/instances/DB/db-1";

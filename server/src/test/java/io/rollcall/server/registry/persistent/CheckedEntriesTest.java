@@ -128,6 +128,7 @@ class CheckedEntriesTest {
     }
 
     @Test
+    @Tag("system")
     void a_restarted_node_answers_no_reads_before_it_has_its_entries() {
         try (LocalNode node = withRaftLog()) {
             register(node, Map.of()).expect(200);
