@@ -103,7 +103,7 @@ final class AppendRequests {
         if (reply.getResult() == AppendResult.SUCCESS) {
             accepted(sent, reply);
         } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
-            rounds.refused(sent.round, sent.matched, reply);
+            rounds.refused(sent.round, sent.matched, sent.previous, reply);
             appender.wake();
         } else if (appender.onFollowerTerm(reply.getTerm())) {
             return;

@@ -49,11 +49,15 @@ final class SendingRounds {
         resend.updateAndGet(new Resend(inRound, firstIndex, false)::or);
     }
 
-    /** @param matched the follower's match index when the request was sent */
-    void refused(int inRound, long matched, AppendEntriesReplyProto reply) {
+    /**
+     * @param matched the follower's match index when the request was sent
+     * @param previous index of the entry that the request required of the follower
+     */
+    void refused(int inRound, long matched, long previous, AppendEntriesReplyProto reply) {
         // The follower cannot compare entries before its commit index, because it may have purged them.
         long from = Math.max(reply.getNextIndex(), reply.getFollowerCommit() + 1);
-        resend.updateAndGet(new Resend(inRound, from, from <= matched)::or);
+        // It also refuses a repetition of committed entries. That answer names a later index, and shows no loss.
+        resend.updateAndGet(new Resend(inRound, from, from <= Math.min(matched, previous))::or);
     }
 
     int current() {
