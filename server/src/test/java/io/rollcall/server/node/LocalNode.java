@@ -338,6 +338,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         return instance.key();
     }
 
+    /** Sets the verdict of a health check, after the first round of the checks, which removes those of unchecked entries. */
+    public void verdict(InstanceKey key, InstanceStatus status) {
+        pass(Duration.ZERO);
+        replica.note(key, status);
+    }
+
     public void cancel(InstanceKey key) {
         registry.apply(new Change.Cancel(key), Caller.NODE);
     }
