@@ -20,15 +20,24 @@ public interface Environment extends AutoCloseable {
      * How an HTTP port treats its clients, beyond what the configuration says.
      *
      * @param firstByte time until a new connection must send its first byte of HTTP, after its TLS handshake
+     * @param idle a connection without a request for this time, in whole seconds, is closed
      * @param stalledClient a client that reads nothing of its answer for this time, in whole seconds, is disconnected
+     * @param threadWait time that a streamed answer waits for a thread, and a stopping node for the end of its watches
      * @param fastLane false to let the resources answer every request
      */
-    record HttpTuning(Duration firstByte, Duration stalledClient, boolean fastLane) {
+    record HttpTuning(
+            Duration firstByte, Duration idle, Duration stalledClient, Duration threadWait, boolean fastLane) {
         /**
-         * Load balancers and browsers open connections a little before they need them. Below about 25 KB/s, the
-         * operating system sends to a client in steps that are more than 15 s apart.
+         * Load balancers and browsers open connections a little before they need them. Clients keep their connection
+         * for the 30 s between two renewals. Below about 25 KB/s, the operating system sends to a client in steps that
+         * are more than 15 s apart. Eureka's clients give up after 8 s.
          */
-        public static final HttpTuning DEFAULT = new HttpTuning(Duration.ofSeconds(10), Duration.ofSeconds(15), true);
+        public static final HttpTuning DEFAULT = new HttpTuning(
+                Duration.ofSeconds(10), Duration.ofSeconds(75), Duration.ofSeconds(15), Duration.ofSeconds(5), true);
+
+        public HttpTuning withFastLane(boolean isOn) {
+            return new HttpTuning(firstByte, idle, stalledClient, threadWait, isOn);
+        }
     }
 
     InstantSource wall();

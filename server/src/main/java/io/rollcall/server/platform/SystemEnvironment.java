@@ -64,8 +64,7 @@ public final class SystemEnvironment implements Environment {
     @Override
     public HttpTuning httpTuning() {
         // A benchmark turns the fast lane off to measure its effect.
-        boolean fastLane = !"off".equals(System.getProperty("rollcall.lane"));
-        return new HttpTuning(HttpTuning.DEFAULT.firstByte(), HttpTuning.DEFAULT.stalledClient(), fastLane);
+        return HttpTuning.DEFAULT.withFastLane(!"off".equals(System.getProperty("rollcall.lane")));
     }
 
     @Override

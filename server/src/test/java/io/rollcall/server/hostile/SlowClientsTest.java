@@ -3,7 +3,6 @@ package io.rollcall.server.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.protocol.metrics.ScrapedPage;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
@@ -43,7 +42,6 @@ class SlowClientsTest {
                         "limits.body-time=" + bodyTime.toMillis() + "ms",
                         "limits.document-kib=" + DOCUMENT_KIB,
                         "limits.batch-kib=" + BATCH_KIB)
-                .tuning(new HttpTuning(Eventually.PATIENCE, Eventually.PATIENCE, true))
                 .start();
         started.register("KEPT", "kept-1");
         return started;

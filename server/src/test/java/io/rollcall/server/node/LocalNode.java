@@ -54,7 +54,13 @@ import org.jspecify.annotations.Nullable;
 public class LocalNode implements HttpTarget, AutoCloseable {
     public static final Instant START = VirtualTime.START;
 
-    private static final Map<String, String> DEFAULTS = Map.of("port", "0", "shutdown.grace", "0ms");
+    private static final Duration NEVER = Duration.ofMinutes(5);
+
+    /** Real limits of the HTTP port that no test reaches. */
+    public static final HttpTuning PATIENT = new HttpTuning(NEVER, NEVER, NEVER, NEVER, true);
+
+    private static final Map<String, String> DEFAULTS =
+            Map.of("port", "0", "shutdown.grace", "0ms", "limits.body-time", "5m");
 
     /** In virtual time, the node also checks no entry over the network, and reaches its limits soon. */
     private static final Map<String, String> VIRTUAL_DEFAULTS =
@@ -83,7 +89,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private VirtualTime time = new VirtualTime();
         private @Nullable MemoryStore store;
         private long heapBytes = Runtime.getRuntime().maxMemory();
-        private HttpTuning tuning = HttpTuning.DEFAULT;
+        private HttpTuning tuning = PATIENT;
         private boolean inRealTime;
         private boolean onlyVirtualTime;
 
@@ -220,10 +226,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     }
 
     public static LocalNode of(Map<String, String> settings, boolean withLane) {
-        HttpTuning usual = HttpTuning.DEFAULT;
-        return with(settings)
-                .tuning(new HttpTuning(usual.firstByte(), usual.stalledClient(), withLane))
-                .start();
+        return with(settings).tuning(PATIENT.withFastLane(withLane)).start();
     }
 
     public static LocalNode withHeap(long heapBytes, String... settings) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http;
 
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.Role;
@@ -57,13 +58,8 @@ import org.slf4j.LoggerFactory;
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
 
-    /** Exceeds the 30 s between two renewals, so that clients can keep their connection. */
-    private static final int IDLE_SECONDS = 75;
-
     /** Maximum time for the last answers to reach the kernel after the last request has ended. */
     private static final long FLUSH_MILLIS = 250;
-
-    private static final int STREAMS_END_SECONDS = 5;
 
     private final org.glassfish.grizzly.http.server.HttpServer server =
             new org.glassfish.grizzly.http.server.HttpServer();
@@ -75,6 +71,7 @@ public final class HttpServer implements AutoCloseable {
 
     private final Supplier<? extends Future<?>> endStreams;
     private final Duration grace;
+    private final HttpTuning tuning;
     private final @Nullable AccessControl access;
 
     HttpServer(
@@ -88,28 +85,22 @@ public final class HttpServer implements AutoCloseable {
         RequestTimes times = shared.times();
         Connections connections = shared.connections();
         Workers workers = shared.workers();
-        boolean withFastLane = shared.tuning().fastLane();
+        tuning = shared.tuning();
         access = shared.access();
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
-        ReplySender sender = new ReplySender(workers, inFlight, shared.tuning().stalledClient());
+        ReplySender sender = new ReplySender(workers, inFlight, tuning);
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
-        routes = new RouteReader(config, jersey, endpoints, withFastLane, times).table();
+        routes = new RouteReader(config, jersey, endpoints, tuning.fastLane(), times).table();
         dispatcher = new RequestDispatcher(shared, routes, jersey, sender, later, System::nanoTime);
         listener = new NetworkListener("rollcall", host, port);
         configure(listener);
         connections.install(listener, workers.executor(WorkerPool.HANDSHAKES), shared.budget(), System::nanoTime);
         RequestLog requests = config.get(Keys.LOG_REQUESTS) ? new RequestLog(System::nanoTime, access) : null;
         listener.registerAddOn(new StrictCodec(
-                listener,
-                config,
-                shared.tuning().firstByte(),
-                plainPaths(routes, contextPath),
-                this::provesLogin,
-                times,
-                requests));
+                listener, config, tuning, plainPaths(routes, contextPath), this::provesLogin, times, requests));
         FilterRefusals refusals = new FilterRefusals(
                 routes, System::nanoTime, config.get(Keys.LIMIT_BODY_TIME).toMillis());
         if (connections.hasTls() && config.get(Keys.TLS_REQUIRED)) {
@@ -126,7 +117,7 @@ public final class HttpServer implements AutoCloseable {
             insertBeforeDispatcher(new AccessFilter(access, routes, connections.hasTls(), refusals));
         }
         lane = new FastLane(routes, shared.state(), sender, later, System::nanoTime);
-        if (withFastLane) {
+        if (tuning.fastLane()) {
             insertBeforeDispatcher(lane);
         }
         server.addListener(listener);
@@ -193,14 +184,14 @@ public final class HttpServer implements AutoCloseable {
         return resources;
     }
 
-    private static void configure(NetworkListener listener) {
+    private void configure(NetworkListener listener) {
         // One thread for each processor: the fast lane runs on them, and more threads would only compete.
         listener.getTransport()
                 .setSelectorRunnersCount(Math.max(2, Runtime.getRuntime().availableProcessors()));
         listener.setMaxHttpHeaderSize(8_192);
         listener.setMaxRequestHeaders(100);
         listener.getKeepAlive().setMaxRequestsCount(-1);
-        listener.getKeepAlive().setIdleTimeoutInSeconds(IDLE_SECONDS);
+        listener.getKeepAlive().setIdleTimeoutInSeconds((int) tuning.idle().toSeconds());
         listener.setDefaultErrorPageGenerator((request, status, reason, description, exception) ->
                 new Problem(status, String.valueOf(reason), "the request could not be read").text());
         TCPNIOTransport transport = listener.getTransport();
@@ -255,7 +246,7 @@ public final class HttpServer implements AutoCloseable {
     /** Ends the streams first. Otherwise Grizzly would wait the whole grace period for them, and then cut them off. */
     private void endStreams() {
         try {
-            endStreams.get().get(STREAMS_END_SECONDS, TimeUnit.SECONDS);
+            endStreams.get().get(tuning.threadWait().toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException failed) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.codec;
 
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
@@ -11,8 +12,6 @@ import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.wire.RequestDeadline;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.glassfish.grizzly.Buffer;
@@ -75,7 +74,6 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
     private final @Nullable RequestLog requests;
 
     /**
-     * @param firstByte time until a connection must send its first byte of HTTP
      * @param paths replaces the path of a request by the one under which its route is known
      * @param provesLogin whether the sender of an answered request is known
      * @param requests null to log no requests
@@ -84,7 +82,7 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
     public StrictCodec(
             NetworkListener listener,
             Config config,
-            Duration firstByte,
+            HttpTuning tuning,
             Consumer<HttpRequestPacket> paths,
             Predicate<HttpRequestPacket> provesLogin,
             RequestTimes times,
@@ -97,13 +95,13 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
                 null,
                 listener.getMaxRequestHeaders(),
                 listener.getMaxResponseHeaders());
-        this.firstByteMillis = firstByte.toMillis();
+        this.firstByteMillis = tuning.firstByte().toMillis();
         this.headMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
         this.paths = paths;
         this.provesLogin = provesLogin;
         this.times = times;
         this.requests = requests;
-        this.idleMillis = TimeUnit.SECONDS.toMillis(listener.getKeepAlive().getIdleTimeoutInSeconds());
+        this.idleMillis = tuning.idle().toMillis();
         // The codec still reads a refused body, up to the size of a batch.
         setMaxPayloadRemainderToSkip(BodyLimit.BATCH.bytes(config));
         // Some clients send an empty JSON object with every request.

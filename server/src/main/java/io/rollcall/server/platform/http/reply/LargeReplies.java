@@ -21,9 +21,6 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
     /** One TLS record. */
     private static final int PIECE_BYTES = 16_384;
 
-    /** Maximum time that a reply waits for a thread. Eureka's clients give up after 8 s. */
-    private static final long QUEUE_SECONDS = 5;
-
     private NIOConnection connection() {
         return (NIOConnection) request.getRequest().getConnection();
     }
@@ -91,7 +88,7 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
         ResponseTimeout.start(
                 connection(),
                 response,
-                QUEUE_SECONDS,
+                sender.tuning().threadWait().toSeconds(),
                 late -> {
                     refuse.run();
                     return false;

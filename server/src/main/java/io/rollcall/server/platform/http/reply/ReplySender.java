@@ -1,11 +1,11 @@
 package io.rollcall.server.platform.http.reply;
 
+import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.glassfish.grizzly.Buffer;
@@ -29,12 +29,8 @@ import org.glassfish.grizzly.nio.NIOConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes.
- *
- * @param stalledClient a client that reads nothing for this time is disconnected
- */
-public record ReplySender(Workers workers, InFlight inFlight, Duration stalledClient) {
+/** Sends replies without blocking on slow clients: the unread part is queued as a reference to its bytes. */
+public record ReplySender(Workers workers, InFlight inFlight, HttpTuning tuning) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */

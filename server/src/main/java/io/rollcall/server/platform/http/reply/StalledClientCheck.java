@@ -18,7 +18,7 @@ public final class StalledClientCheck implements TimeoutHandler {
     }
 
     public static void begin(NIOConnection connection, Response response, ReplySender sender) {
-        long seconds = sender.stalledClient().toSeconds();
+        long seconds = sender.tuning().stalledClient().toSeconds();
         ResponseTimeout.start(
                 connection, response, seconds, new StalledClientCheck(connection, seconds), sender.inFlight());
     }

@@ -73,7 +73,7 @@ class NetworkBudgetTest {
         Duration patient = Duration.ofMinutes(5);
         node = LocalNode.with(all.toArray(String[]::new))
                 .heap(heapMib * MIB)
-                .tuning(new HttpTuning(patient, patient, true))
+                .tuning(new HttpTuning(patient, patient, patient, HttpTuning.DEFAULT.threadWait(), true))
                 .start();
         node.register("SMALL", "s-1");
     }

@@ -3,7 +3,6 @@ package io.rollcall.server.platform.http.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.TestAuthority;
@@ -52,11 +51,7 @@ class ReplacedCertificatesTest {
         SSLContext trusted = authority.trusted();
         List<Thread> threads = new ArrayList<>();
         List<AtomicLong> renewals = new ArrayList<>();
-        // The newest handshake goes first, so on a busy machine an old one can wait beyond the usual limits.
-        try (LocalNode node = LocalNode.with(
-                        "tls.key-file=" + key, "tls.certificates-file=" + certificate, "limits.body-time=5m")
-                .tuning(new HttpTuning(Eventually.PATIENCE, Eventually.PATIENCE, true))
-                .start()) {
+        try (LocalNode node = new LocalNode("tls.key-file=" + key, "tls.certificates-file=" + certificate)) {
             for (int i = 0; i < CLIENTS; i++) {
                 String instance = "shop-" + i;
                 node.register("SHOP", instance);

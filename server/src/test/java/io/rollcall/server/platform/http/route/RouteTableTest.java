@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.jersey.JerseyHandler;
@@ -186,11 +185,11 @@ class RouteTableTest {
     @Test
     void jersey_finds_a_method_for_each_route_of_the_table() {
         Set<String> reached = new TreeSet<>();
-        HttpTuning withoutLane =
-                new HttpTuning(HttpTuning.DEFAULT.firstByte(), HttpTuning.DEFAULT.stalledClient(), false);
         Feature choice = context -> Feature.Part.of(List.of(new Choice()));
-        try (LocalNode node =
-                LocalNode.with().tuning(withoutLane).feature(choice).start()) {
+        try (LocalNode node = LocalNode.with()
+                .tuning(LocalNode.PATIENT.withFastLane(false))
+                .feature(choice)
+                .start()) {
             for (Route route : node.routes()) {
                 if (route.handler() instanceof JerseyHandler && !route.label().startsWith("HEAD")) {
                     String[] label = route.label().split(" ", -1);
