@@ -141,7 +141,7 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Replaces a lost member by a node that is not started yet. Running nodes keep their list of members. */
+    /** Replaces a lost member by a node that waits to join. Running nodes keep their list of members. */
     public RollcallProcess replace(RollcallProcess gone, String by) {
         nodes.remove(gone);
         members().remove(gone.name());
@@ -149,6 +149,9 @@ public final class ProcessCluster implements AutoCloseable {
         RollcallProcess node = add(by, "127.0.0.1", Ports.free());
         writePeers();
         persistent(members());
+        node.start();
+        node.awaitListening();
+        Eventually.until(() -> node.raft().path("state").asText().equals("JOINING"));
         return node;
     }
 

@@ -13,13 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** Netflix's own client with its Jersey 3 transport. Its intervals are one second instead of 30. */
-public final class NetflixClient implements AutoCloseable {
-    private final DiscoveryClient client;
-
-    private NetflixClient(DiscoveryClient client) {
-        this.client = client;
-    }
-
+public record NetflixClient(DiscoveryClient discovery) implements AutoCloseable {
     public static NetflixClient start(String serviceUrl, String app, String instanceId) {
         return start(serviceUrl, app, instanceId, Optional.empty());
     }
@@ -36,25 +30,21 @@ public final class NetflixClient implements AutoCloseable {
                 self, new EverySecond(serviceUrl), Jersey3TransportClientFactories.getInstance(), options));
     }
 
-    DiscoveryClient discovery() {
-        return client;
-    }
-
     /** Returns the status of an instance in this client's list; {@code "absent"} if it has none. */
     public String statusOf(String app, String instanceId) {
-        var application = client.getApplication(app);
+        var application = discovery.getApplication(app);
         InstanceInfo instance = application == null ? null : application.getByInstanceId(instanceId);
         return instance == null ? "absent" : instance.getStatus().name();
     }
 
     /** Returns how many instances of a virtual address a caller can choose from. */
     int offers(String vipAddress) {
-        return client.getInstancesByVipAddress(vipAddress, false).size();
+        return discovery.getInstancesByVipAddress(vipAddress, false).size();
     }
 
     @Override
     public void close() {
-        client.shutdown();
+        discovery.shutdown();
     }
 
     private static final class OwnInstance extends MyDataCenterInstanceConfig {

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rollcall's client library over real HTTP, with a Rollcall node and with a real Eureka server. */
 abstract class RollcallClientContract extends ClientContract {
-    private static final Duration LIMIT = Eventually.PATIENCE;
-
     private ClientSettings.Builder settings() {
         ClientSettings.Builder settings =
                 ClientSettings.builder().server(serviceUrl).refreshInterval(Duration.ofMillis(500));
@@ -40,18 +38,15 @@ abstract class RollcallClientContract extends ClientContract {
     void an_instance_registers_renews_changes_and_is_cancelled_by_close() {
         try (RegistryClient client = RegistryClient.start(
                 settings().instance(instance("OWN-CART", "own-cart-1")).build())) {
-            client.awaitReady(LIMIT);
+            client.awaitReady(Eventually.PATIENCE);
             await().until(() -> answered("PUT", "apps/OWN-CART/own-cart-1\\?.*", 200) >= 2);
 
-            client.changeStatus(InstanceStatus.DOWN, LIMIT);
-            client.changeMetadata(Map.of("zone", "z1"), LIMIT);
+            client.changeStatus(InstanceStatus.DOWN, Eventually.PATIENCE);
+            client.changeMetadata(Map.of("zone", "z1"), Eventually.PATIENCE);
 
-            assertThat(shown("OWN-CART/own-cart-1").at("/instance/status").asText())
-                    .isEqualTo("DOWN");
-            assertThat(shown("OWN-CART/own-cart-1")
-                            .at("/instance/metadata/zone")
-                            .asText())
-                    .isEqualTo("z1");
+            JsonNode shown = wire.json("apps/OWN-CART/own-cart-1").path("instance");
+            assertThat(shown.path("status").asText()).isEqualTo("DOWN");
+            assertThat(shown.at("/metadata/zone").asText()).isEqualTo("z1");
         }
 
         wire.get("apps/OWN-CART/own-cart-1").expect(404);
@@ -61,7 +56,7 @@ abstract class RollcallClientContract extends ClientContract {
     void an_instance_that_the_server_lost_registers_again() {
         try (RegistryClient client = RegistryClient.start(
                 settings().instance(instance("OWN-LOST", "own-lost-1")).build())) {
-            client.awaitReady(LIMIT);
+            client.awaitReady(Eventually.PATIENCE);
             int registrations = answered("POST", "apps/OWN-LOST", 204);
 
             wire.delete("apps/OWN-LOST/own-lost-1").expect(200);
@@ -77,7 +72,7 @@ abstract class RollcallClientContract extends ClientContract {
 
         try (RegistryClient client =
                 RegistryClient.start(settings().withoutWatch().build())) {
-            client.awaitReady(LIMIT);
+            client.awaitReady(Eventually.PATIENCE);
             client.listen("OWN-ORDERS", told::add);
 
             InstanceShapes.register(wire, "OWN-ORDERS", "own-o-1");
@@ -100,7 +95,7 @@ abstract class RollcallClientContract extends ClientContract {
         InstanceShapes.register(wire, "OWN-STOCK", "own-s-1");
         try (RegistryClient client =
                 RegistryClient.start(settings().snapshot(snapshot).build())) {
-            client.awaitReady(LIMIT);
+            client.awaitReady(Eventually.PATIENCE);
             await().until(() -> client.choose("OWN-STOCK").isPresent());
 
             tap.close();
@@ -115,9 +110,5 @@ abstract class RollcallClientContract extends ClientContract {
             await().until(() -> again.choose("OWN-STOCK").isPresent());
             assertThat(again.freshness().source()).isEqualTo(Freshness.Source.DISK);
         }
-    }
-
-    private JsonNode shown(String path) {
-        return wire.json("apps/" + path);
     }
 }

@@ -34,18 +34,14 @@ class BesideTheFirstReleaseIT {
 
     private static final String ODD =
             """
-            {"instance":{"instanceId":"%1$s","app":"ODD","hostName":"h1","ipAddr":"10.0.0.1","status":"up",\
+            {"instance":{"instanceId":"odd-1","app":"ODD","hostName":"h1","ipAddr":"10.0.0.1","status":"up",\
             "port":{"$":8201.0,"@enabled":true},"securePort":{"$":-1,"@enabled":"false"},"countryId":"US",\
             "leaseInfo":{"renewalIntervalInSecs":9e1,"durationInSecs":299.5},"lastDirtyTimestamp":1700000000000.25,\
-            "metadata":{"net":{"ip":"10.0.0.9"}},"dataCenterInfo":{"@class":"%2$s","name":"Amazon",\
-            "metadata":{"ami-id":"ami-01"}}}}""";
+            "metadata":{"net":{"ip":"10.0.0.9"}},"dataCenterInfo":{"@class":"%s","name":"Amazon",\
+            "metadata":{"ami-id":"ami-01"}}}}""".formatted(PLAIN_CLASS);
 
     @TempDir
     Path folder = Path.of(".");
-
-    private static String odd(String id) {
-        return ODD.formatted(id, PLAIN_CLASS);
-    }
 
     private static int send(RollcallProcess node, String method, String path, String type, String body) {
         return node.eureka().send(method, path, body, "Content-Type", type).status();
@@ -76,11 +72,6 @@ class BesideTheFirstReleaseIT {
         assertThat(odd.at("/dataCenterInfo/metadata/ami-id").asText()).isEqualTo("ami-01");
     }
 
-    /** Returns the result of the node's last digest round with another node; null before the first. */
-    private static List<String> lastDigests(RollcallProcess node) {
-        return node.cluster().path("peers").findValuesAsText("result");
-    }
-
     @Test
     void an_old_and_a_new_node_show_each_others_instances_including_unusual_ones() {
         try (ProcessCluster cluster = new ProcessCluster(folder)) {
@@ -89,7 +80,7 @@ class BesideTheFirstReleaseIT {
             cluster.nodes.remove(cluster.c);
             cluster.with("peers=" + old.url() + "," + now.url()).start();
 
-            Eventually.until(() -> send(now, "POST", "apps/ODD", "application/json", odd("odd-1")) == 204);
+            Eventually.until(() -> send(now, "POST", "apps/ODD", "application/json", ODD) == 204);
             Eventually.until(() -> send(old, "POST", "apps/GO", "application/xml", GO.formatted("go-old")) == 204);
             assertThat(send(now, "POST", "apps/GO", "application/xml", GO.formatted("go-now")))
                     .isEqualTo(204);
@@ -108,7 +99,7 @@ class BesideTheFirstReleaseIT {
 
             // The nodes must store the same bytes for every record. Otherwise each would repair the other forever.
             for (RollcallProcess node : List.of(old, now)) {
-                Eventually.asserted(() -> assertThat(lastDigests(node)).contains("equal"));
+                Eventually.asserted(() -> assertThat(node.cluster().path("peers").findValuesAsText("result")).contains("equal"));
             }
         }
     }
@@ -143,7 +134,7 @@ class BesideTheFirstReleaseIT {
             Eventually.until(() -> shown(now, "db-1").isObject());
             assertThat(dataCenterClass(now, "go-old")).isEqualTo(AMAZON_CLASS);
             assertThat(shown(now, "db-1").path("vipAddress").asText()).isEqualTo("DB");
-            persist(now, "ODD", "application/json", odd("odd-1"));
+            persist(now, "ODD", "application/json", ODD);
             now.stop();
         }
         try (RollcallProcess old =

@@ -65,9 +65,6 @@ class NodeLogsIT {
         changeMembers(cluster.a, "remove c", "a", "b");
         stop(cluster.c);
         RollcallProcess d = cluster.replace(cluster.c, "d");
-        d.start();
-        d.awaitListening();
-        Eventually.until(() -> d.raft().path("state").asText().equals("JOINING"));
         changeMembers(cluster.a, "add " + cluster.members().member("d"), "a", "b", "d");
         d.awaitReady();
     }

@@ -65,9 +65,6 @@ class PersistentMembersIT {
                 assertThat(c.stop()).isZero();
                 writers.awaitMore(30);
                 RollcallProcess d = cluster.replace(c, "d");
-                d.start();
-                d.awaitListening();
-                Eventually.until(() -> state(d).equals("JOINING"));
                 assertThat(d.raft().path("why").asText()).contains("rollcall raft add");
 
                 assertThat(b.operate("add " + cluster.members().member("d"))).contains("\"d\"");

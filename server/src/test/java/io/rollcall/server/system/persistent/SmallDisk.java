@@ -12,10 +12,12 @@ import java.util.List;
 /** A disk of a few MiB in memory that a test can fill or make read-only. Requires root on Linux. */
 final class SmallDisk implements AutoCloseable {
     private final Path mounted;
+    private final Path filler;
 
     SmallDisk(Path mounted, int mebibytes) throws IOException {
         Needs.root("mount a disk");
         this.mounted = mounted;
+        filler = mounted.resolve("filler");
         try {
             Files.createDirectories(mounted);
             run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mounted.toString());
@@ -28,14 +30,10 @@ final class SmallDisk implements AutoCloseable {
         TestProcess.run(Duration.ofSeconds(30), List.of(command));
     }
 
-    private Path filler() {
-        return mounted.resolve("filler");
-    }
-
     /** Fills the disk until only {@code leftBytes} are free. */
     void fill(long leftBytes) throws IOException {
         byte[] block = new byte[65_536];
-        try (OutputStream out = Files.newOutputStream(filler())) {
+        try (OutputStream out = Files.newOutputStream(filler)) {
             while (mounted.toFile().getUsableSpace() > leftBytes) {
                 out.write(
                         block, 0, (int) Math.min(block.length, mounted.toFile().getUsableSpace() - leftBytes));
@@ -49,7 +47,7 @@ final class SmallDisk implements AutoCloseable {
 
     /** Deletes the filler, so that there is free space again. */
     void clear() throws IOException {
-        Files.deleteIfExists(filler());
+        Files.deleteIfExists(filler);
     }
 
     /** Makes the disk read-only or writable. This fails while a process has a file open for writing. */

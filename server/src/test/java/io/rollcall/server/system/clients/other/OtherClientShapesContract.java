@@ -33,11 +33,8 @@ abstract class OtherClientShapesContract extends ClientContract {
         assertThat(wire.put("v2/apps/npm-app/npm-1").status())
                 .as("a heartbeat that must make it register")
                 .isEqualTo(404);
-        HttpAnswer registered = wire.send("POST", "v2/apps/npm-app", body, "Content-Type", "application/json");
-        registered.expect(204);
-        HttpAnswer renewed = wire.put("v2/apps/npm-app/npm-1");
-        renewed.expect(200);
-        assertThat(renewed.text()).isEmpty();
+        wire.send("POST", "v2/apps/npm-app", body, "Content-Type", "application/json").expect(204);
+        assertThat(wire.put("v2/apps/npm-app/npm-1").expect(200).text()).isEmpty();
 
         HttpAnswer full = wire.get("v2/apps/", gzip);
         assertThat(full.mediaType()).isEqualTo("application/json");
@@ -199,8 +196,7 @@ abstract class OtherClientShapesContract extends ClientContract {
 
         wire.get("apps/GO-JSON/go-2", json).expect(404);
         wire.send("POST", "apps/GO-JSON", body, json).expect(204);
-        HttpAnswer own = wire.get("apps/GO-JSON/go-2", json);
-        own.expect(200);
+        HttpAnswer own = wire.get("apps/GO-JSON/go-2", json).expect(200);
         assertThat(own.json().at("/instance/port/$").asInt()).isEqualTo(6060);
         assertThat(own.json().at("/instance/port/@enabled")).isEqualTo(TextNode.valueOf("true"));
         assertThat(wire.get("apps/GO-JSON", json)
@@ -211,8 +207,7 @@ abstract class OtherClientShapesContract extends ClientContract {
 
         ClientReading.json(wire.get("apps", json));
         ClientReading.json(wire.get("vips/go-json", json));
-        HttpAnswer nobody = wire.get("vips/nobody-has-it", json);
-        nobody.expect(200);
+        HttpAnswer nobody = wire.get("vips/nobody-has-it", json).expect(200);
         assertThat(nobody.json().at("/applications/application").isArray()).isTrue();
         assertThat(nobody.json().at("/applications/application")).isEmpty();
         wire.put("apps/GO-JSON/go-2").expect(200);

@@ -31,14 +31,8 @@ import reactor.netty.resources.ConnectionProvider;
 import reactor.netty.resources.LoopResources;
 
 /** A small Spring Boot application that registers itself. */
-public final class SpringClient implements AutoCloseable {
+public record SpringClient(ConfigurableApplicationContext context) implements AutoCloseable {
     private static final String RUNS = "the application runs";
-
-    final ConfigurableApplicationContext context;
-
-    private SpringClient(ConfigurableApplicationContext context) {
-        this.context = context;
-    }
 
     /** The HTTP client that Spring's Eureka client uses; the first is its default. */
     public enum Transport {

@@ -62,7 +62,7 @@ class SpringSettingsIT {
             } finally {
                 home.resume();
             }
-            assertThat(application.context.isActive()).isTrue();
+            assertThat(application.context().isActive()).isTrue();
         }
     }
 
@@ -83,6 +83,6 @@ class SpringSettingsIT {
     }
 
     private static @Nullable ServiceInstance chosen(SpringClient application) {
-        return application.context.getBean(LoadBalancerClient.class).choose("orders");
+        return application.context().getBean(LoadBalancerClient.class).choose("orders");
     }
 }
