@@ -38,7 +38,8 @@ class BesideTheFirstReleaseIT {
             "port":{"$":8201.0,"@enabled":true},"securePort":{"$":-1,"@enabled":"false"},"countryId":"US",\
             "leaseInfo":{"renewalIntervalInSecs":9e1,"durationInSecs":299.5},"lastDirtyTimestamp":1700000000000.25,\
             "metadata":{"net":{"ip":"10.0.0.9"}},"dataCenterInfo":{"@class":"%s","name":"Amazon",\
-            "metadata":{"ami-id":"ami-01"}}}}""".formatted(PLAIN_CLASS);
+            "metadata":{"ami-id":"ami-01"}}}}"""
+                    .formatted(PLAIN_CLASS);
 
     @TempDir
     Path folder = Path.of(".");
@@ -99,7 +100,9 @@ class BesideTheFirstReleaseIT {
 
             // The nodes must store the same bytes for every record. Otherwise each would repair the other forever.
             for (RollcallProcess node : List.of(old, now)) {
-                Eventually.asserted(() -> assertThat(node.cluster().path("peers").findValuesAsText("result")).contains("equal"));
+                Eventually.asserted(
+                        () -> assertThat(node.cluster().path("peers").findValuesAsText("result"))
+                                .contains("equal"));
             }
         }
     }

@@ -74,6 +74,8 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         InstanceKey odd = node.register("BACK\\SLASH %41?", "a:b#1 <b>&amp;+ü");
         node.get("/eureka/apps", "User-Agent", "Java-EurekaClient").expect(200);
         look("#filter=slash");
+        press(odd.app());
+        see("h1", odd.app());
 
         press("Drain");
         confirm();
@@ -81,6 +83,11 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         read("#outcome", "Do not stop it yet.");
         read("#instances .mark", "wait ");
         assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+
+        press("Put back");
+        confirm();
+        see("#instances td.action", "Drain");
+        assertThat(node.held(odd).status()).isEqualTo(InstanceStatus.UP);
     }
 
     @Test
@@ -203,8 +210,15 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"read, ''", "eureka, ''", "register=ORD*S, o-1", "operate, o-1 s-1", "admin, o-1 s-1"})
-    void a_user_is_offered_only_what_the_role_permits(String role, String changeable, @TempDir Path folder) {
+    @CsvSource({
+        "read, '', ''",
+        "eureka, '', ''",
+        "register=ORD*S, o-1, ORDERS",
+        "operate, o-1 s-1, HELD ORDERS STOCK",
+        "admin, o-1 s-1, HELD ORDERS STOCK"
+    })
+    void a_user_is_offered_only_what_the_role_permits(
+            String role, String changeable, String releasable, @TempDir Path folder) {
         try (LocalNode secured =
                 LocalNode.of(new AccessList(folder).add("user", role).settings(), true)) {
             secured.register("ORDERS", "o-1");
@@ -219,6 +233,12 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
                         .isEqualTo(changeable);
                 assertThat(texts(".buttons button")).hasSize(changeable.isEmpty() ? 0 : 1);
             });
+
+            secured.holdTen();
+            browser.get(secured.url() + "/#view=cluster");
+            see("#held tbody th", "HELD", "ORDERS", "STOCK");
+            eventually(() -> assertThat(String.join(" ", texts("#held tbody tr:has(button) th")))
+                    .isEqualTo(releasable));
         }
     }
 }

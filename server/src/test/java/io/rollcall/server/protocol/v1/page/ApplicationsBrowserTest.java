@@ -203,6 +203,28 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
+    void only_http_addresses_become_links() {
+        look("");
+        showLinks("web", "http://p.example:8080/", "https://p.example/info");
+        assertThat(strings("return [...document.querySelectorAll('#details a')].map(a => a.href + ' ' + a.rel)"))
+                .containsExactly(
+                        "http://p.example:8080/ noopener noreferrer", "https://p.example/info noopener noreferrer");
+
+        List<String> others =
+                List.of("javascript:alert(1)", "data:text/html,x", "//p.example/", "/info", "ftp://p.example/", "");
+        for (int i = 0; i < others.size(); i++) {
+            showLinks("other-" + i, others.get(i), " " + others.get(i));
+            assertThat(texts("#details a")).as(others.get(i)).isEmpty();
+        }
+    }
+
+    private void showLinks(String id, String home, String status) {
+        node.register(LocalNode.instance("PAGES", id).withLinks(new Links(home, status, null, null)));
+        browser.get(node.url() + "/#app=PAGES&id=" + id);
+        read("#details", id + ".example");
+    }
+
+    @Test
     void the_keyboard_reaches_an_instance_and_its_actions() {
         look("");
         key("/");

@@ -69,6 +69,13 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         list.remove("ops");
 
         see("#login .failure", "Your login has ended, or its secret was removed. Log in again.");
+
+        list.add("ops", "read");
+        secured.time.passUntil(() -> secured.get("/page.json", "Authorization", AccessList.basic("ops"))
+                .isGood());
+        logIn("ops", AccessList.secret("ops"));
+        see("#rights", "ops may only read");
+        see("#login");
     }
 
     @Test

@@ -33,7 +33,8 @@ abstract class OtherClientShapesContract extends ClientContract {
         assertThat(wire.put("v2/apps/npm-app/npm-1").status())
                 .as("a heartbeat that must make it register")
                 .isEqualTo(404);
-        wire.send("POST", "v2/apps/npm-app", body, "Content-Type", "application/json").expect(204);
+        wire.send("POST", "v2/apps/npm-app", body, "Content-Type", "application/json")
+                .expect(204);
         assertThat(wire.put("v2/apps/npm-app/npm-1").expect(200).text()).isEmpty();
 
         HttpAnswer full = wire.get("v2/apps/", gzip);
