@@ -10,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Tasks that repeat beside a test until its end. */
 public final class BackgroundTasks implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     private final ScheduledThreadPoolExecutor threads;
     private final List<Future<?>> tasks = new CopyOnWriteArrayList<>();
 
@@ -46,7 +44,7 @@ public final class BackgroundTasks implements AutoCloseable {
     public void close() {
         threads.shutdown();
         try {
-            if (!threads.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!threads.awaitTermination(Eventually.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("a task does not end");
             }
             for (Future<?> task : tasks) {

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
  * A connection that sends exactly the given bytes and reads whole answers, one after another. For one thread at a time.
  */
 public final class HttpConnection implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = (int) Eventually.PATIENCE.toMillis();
 
     private final Socket socket;
     private final InputStream in;

@@ -1,10 +1,12 @@
 package io.rollcall.testkit;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +27,8 @@ public final class Ports {
     private static final int END = 32_000;
 
     private static final FileChannel RESERVATIONS = openReservations();
+    // The garbage collector closes a socket without a reference.
+    private static final List<Closeable> HELD = new CopyOnWriteArrayList<>();
 
     private Ports() {}
 
@@ -54,6 +59,32 @@ public final class Ports {
             }
         }
         throw new IllegalStateException("no free port at " + address);
+    }
+
+    /** Returns a port that refuses connections. A connected socket holds it until this JVM ends. */
+    public static int refusing() {
+        try {
+            // A socket that is only bound would do on Linux, but other systems may ignore a connection to it.
+            InetAddress loopback = InetAddress.getLoopbackAddress();
+            return held(new Socket(loopback, silent(), loopback, 0)).getLocalPort();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Returns a port that takes up to 128 connections and never answers, until this JVM ends. */
+    public static int silent() {
+        try {
+            return held(new ServerSocket(0, 128, InetAddress.getLoopbackAddress()))
+                    .getLocalPort();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private static <T extends Closeable> T held(T socket) {
+        HELD.add(socket);
+        return socket;
     }
 
     private static boolean reserve(String address, int port) {

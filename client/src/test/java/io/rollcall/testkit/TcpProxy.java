@@ -193,7 +193,7 @@ public final class TcpProxy implements AutoCloseable {
     private void join(Socket near, Socket far) {
         try {
             InetSocketAddress to = target();
-            far.connect(to, 5_000);
+            far.connect(to, (int) Eventually.PATIENCE.toMillis());
             near.setTcpNoDelay(true);
             far.setTcpNoDelay(true);
             List<Stream> both = admit(to, near, far);
