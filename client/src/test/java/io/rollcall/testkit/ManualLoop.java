@@ -13,13 +13,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 /**
  * A loop with virtual time. Tasks and timers run only when a test calls {@link #settle} or {@link #advance}, timers in
  * the order of their time. Also provides the time of day, which a test can set independently.
- * Only {@link #execute} may be called by other threads.
+ * Only {@link #execute} and {@link #nanos} may be called by other threads.
  */
 public final class ManualLoop implements Loop, InstantSource {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final PriorityQueue<Waiting> timers =
             new PriorityQueue<>(Comparator.comparingLong(Waiting::atNanos).thenComparingLong(Waiting::number));
-    private long nanos = 5_000_000_000L;
+    private volatile long nanos = 5_000_000_000L;
     private long numbers;
     private Instant timeOfDay = Instant.ofEpochMilli(1_700_000_000_000L);
 

@@ -8,18 +8,19 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the proxy that the cluster tests use. */
 class TcpProxyTest {
-    private static final int SHORT_MILLIS = 100;
-    private static final int LONG_MILLIS = (int) Eventually.PATIENCE.toMillis();
-
+    @AutoClose
     private final ServerSocket echo = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+
+    @AutoClose
     private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
 
     TcpProxyTest() throws IOException {
@@ -36,15 +37,9 @@ class TcpProxyTest {
         thread.start();
     }
 
-    @AfterEach
-    void close() throws IOException {
-        proxy.close();
-        echo.close();
-    }
-
     private Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
-        socket.setSoTimeout(LONG_MILLIS);
+        socket.setSoTimeout((int) Eventually.PATIENCE.toMillis());
         return socket;
     }
 
@@ -71,29 +66,28 @@ class TcpProxyTest {
         assertThat(proxy.connections()).isEqualTo(1);
     }
 
-    @Test
-    void dropped_data_arrives_only_after_the_repair() throws IOException {
-        for (TcpProxy.Way way : TcpProxy.Way.values()) {
-            try (Socket socket = connect()) {
-                proxy.drop(way);
-                say(socket, "hello");
-                socket.setSoTimeout(SHORT_MILLIS);
-                assertThatThrownBy(() -> hear(socket, 5)).isInstanceOf(SocketTimeoutException.class);
+    @ParameterizedTest
+    @EnumSource
+    void dropped_data_arrives_only_after_the_repair(TcpProxy.Way way) throws IOException {
+        try (Socket socket = connect()) {
+            proxy.drop(way);
+            say(socket, "hello");
+            Eventually.until("the data is at the proxy", () -> proxy.bytes(way) > 0);
+            assertThat(socket.getInputStream().available()).isZero();
 
-                proxy.heal();
-                socket.setSoTimeout(LONG_MILLIS);
-                assertThat(hear(socket, 5)).isEqualTo("hello");
-            }
+            proxy.heal();
+            assertThat(hear(socket, 5)).isEqualTo("hello");
         }
     }
 
     @Test
     void a_delay_loses_no_data() throws IOException {
-        proxy.delay(TcpProxy.Way.BACK, Duration.ofMillis(SHORT_MILLIS));
+        Duration delay = Duration.ofMillis(100);
+        proxy.delay(TcpProxy.Way.BACK, delay);
         try (Socket socket = connect()) {
             long before = System.nanoTime();
             assertEchoes(socket);
-            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(SHORT_MILLIS - 1));
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(delay);
         }
     }
 

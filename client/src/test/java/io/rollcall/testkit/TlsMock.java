@@ -15,6 +15,7 @@ public final class TlsMock {
                 .bindAddress("127.0.0.1")
                 .dynamicPort()
                 .templatingEnabled(false)
+                .jettyIdleTimeout(Eventually.PATIENCE.toMillis())
                 .jettyStopTimeout(0L);
     }
 
