@@ -1,18 +1,16 @@
 package io.rollcall.benchmarks;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Finds the JVM flags with which operators run a node on this machine. */
 public final class StartScript {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
     /** Replaces the JVM. */
     private static final String PRINT_ARGUMENTS = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
 
@@ -55,7 +53,7 @@ public final class StartScript {
                     .toList();
             environment.put("ROLLCALL_JAVA_OPTS", String.join(" ", choices));
             TestProcess process = TestProcess.start(program, line -> {});
-            int exit = process.awaitEnd(TIMEOUT);
+            int exit = process.awaitEnd(Eventually.PATIENCE);
             List<String> printed = process.output().lines().toList();
             int end = printed.indexOf("-jar");
             if (exit != 0 || end < 0) {

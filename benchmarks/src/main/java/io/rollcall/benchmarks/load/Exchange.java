@@ -54,16 +54,8 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
     /** Reads and writes what the connection is ready for. Returns true once the answer is complete. */
     abstract boolean advance() throws IOException;
 
-    Request request() {
-        return request;
-    }
-
     long intendedNanos() {
         return intendedNanos;
-    }
-
-    long bodyLength() {
-        return bodyLength;
     }
 
     void close() throws IOException {

@@ -23,9 +23,6 @@ import org.HdrHistogram.Histogram;
  */
 public final class Load implements AutoCloseable {
     private static final long MILLISECOND = 1_000_000;
-    /** Longest wait for an answer. */
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(20).toNanos();
-
     private static final long MAX_LATENCY = Duration.ofMinutes(1).toNanos();
     private static final int DIGITS = 3;
 
@@ -34,6 +31,7 @@ public final class Load implements AutoCloseable {
 
     private final List<SenderConnection> connections = new ArrayList<>();
     private final Supplier<Request> requests;
+    private Duration timeout = Duration.ofSeconds(20);
     private long lastNanos;
 
     /** A connection of a sender. The sender uses its connections in turn. */
@@ -92,6 +90,12 @@ public final class Load implements AutoCloseable {
             senders.add(ring.get(0));
             connections.addAll(ring);
         }
+    }
+
+    /** Sets the longest wait for an answer. */
+    Load timeout(Duration limit) {
+        timeout = limit;
+        return this;
     }
 
     /** Sends each request once, in a closed loop. */
@@ -182,8 +186,8 @@ public final class Load implements AutoCloseable {
     private List<SenderConnection> select(long millis) throws IOException {
         int ready = millis == 0 ? selector.selectNow() : selector.select(millis);
         if (ready == 0) {
-            if (System.nanoTime() - lastNanos > TIMEOUT_NANOS) {
-                throw new IOException("no answer for " + TIMEOUT_NANOS / 1_000_000_000 + " s");
+            if (System.nanoTime() - lastNanos > timeout.toNanos()) {
+                throw new IOException("no answer for " + timeout.toSeconds() + " s");
             }
             return List.of();
         }
@@ -206,10 +210,10 @@ public final class Load implements AutoCloseable {
 
         void add(Exchange done, long now) {
             requests++;
-            bytes += done.bodyLength();
-            if (done.request().counted()) {
+            bytes += done.bodyLength;
+            if (done.request.counted()) {
                 latencies
-                        .computeIfAbsent(done.request().name(), name -> new Histogram(MAX_LATENCY, DIGITS))
+                        .computeIfAbsent(done.request.name(), name -> new Histogram(MAX_LATENCY, DIGITS))
                         .recordValue(Math.max(now - done.intendedNanos(), 0));
             }
         }

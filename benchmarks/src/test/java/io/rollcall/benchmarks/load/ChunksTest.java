@@ -3,11 +3,10 @@ package io.rollcall.benchmarks.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.JdkServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -43,17 +42,13 @@ class ChunksTest {
     @Test
     void both_clients_read_consecutive_chunked_answers() throws IOException {
         String text = "0123456789".repeat(50_000);
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));
-            exchange.close();
-        });
-        server.start();
-        int port = server.getAddress().getPort();
         Request get = new Request("read", HttpConnection.get("/"), 200, true);
-        try (Load load = new Load(port, 2, () -> get);
-                HttpConnection connection = new HttpConnection(port)) {
+        try (JdkServer server = new JdkServer(exchange -> {
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));
+                });
+                Load load = new Load(server.port(), 2, () -> get).timeout(Eventually.PATIENCE);
+                HttpConnection connection = new HttpConnection(server.port())) {
             load.some(20);
 
             assertThat(load.once().bytes()).isEqualTo(text.length());
@@ -61,8 +56,6 @@ class ChunksTest {
                     .isEqualTo(text);
             assertThat(connection.ask(HttpConnection.get("/")).expect(200, "a read"))
                     .isEqualTo(text);
-        } finally {
-            server.stop(0);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.benchmarks.load;
 
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,16 +12,15 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs against a minimal HTTP/2 server. */
-@Timeout(20)
 class GrpcExchangeTest {
     private static final Request PUT =
             Request.call("put", "/a.Store/Put", "key".getBytes(StandardCharsets.UTF_8), new byte[300]);
@@ -29,6 +29,9 @@ class GrpcExchangeTest {
 
     @AutoClose
     private final ServerSocket door = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+
+    @AutoClose
+    private final Load load = new Load(List.of(door.getLocalPort()), 1, Protocol.GRPC, () -> PUT).timeout(PATIENCE);
 
     private volatile boolean refuses;
 
@@ -92,70 +95,50 @@ class GrpcExchangeTest {
         return frame;
     }
 
-    private Load load() throws IOException {
-        return new Load(List.of(door.getLocalPort()), 1, Protocol.GRPC, () -> PUT);
-    }
-
     private Frame next(int kind, int flags) throws InterruptedException {
-        Frame frame = seen.poll(1, TimeUnit.MINUTES);
-        while (frame != null && (frame.kind != kind || frame.flags != flags)) {
-            frame = seen.poll(1, TimeUnit.MINUTES);
-        }
-        if (frame == null) {
-            throw new AssertionError("no frame of kind " + kind + " came");
-        }
-        return frame;
+        Frame frame = Objects.requireNonNull(seen.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "no frame " + kind);
+        return frame.kind == kind && frame.flags == flags ? frame : next(kind, flags);
     }
 
     @Test
     void each_call_has_its_own_stream_and_the_complete_message() throws Exception {
-        try (Load load = load()) {
-            load.some(3);
+        load.some(3);
 
-            for (int stream = 1; stream <= 5; stream += 2) {
-                Frame data = next(GrpcFrames.DATA, GrpcFrames.END_STREAM);
-                assertThat(data.stream).isEqualTo(stream);
-                // A prefix of five bytes, and two fields with their headers.
-                assertThat(data.content).hasSize(5 + 2 + 3 + 3 + 300);
-                assertThat(data.content).startsWith(0, 0, 0, 308 >> 8, 308 & 0xff, 0x0a, 3, 'k', 'e', 'y', 0x12);
-            }
+        for (int stream = 1; stream <= 5; stream += 2) {
+            Frame data = next(GrpcFrames.DATA, GrpcFrames.END_STREAM);
+            assertThat(data.stream).isEqualTo(stream);
+            // A prefix of five bytes, and two fields with their headers.
+            assertThat(data.content).hasSize(5 + 2 + 3 + 3 + 300);
+            assertThat(data.content).startsWith(0, 0, 0, 308 >> 8, 308 & 0xff, 0x0a, 3, 'k', 'e', 'y', 0x12);
         }
     }
 
     @Test
     void settings_and_pings_are_acknowledged() throws Exception {
-        try (Load load = load()) {
-            load.some(2);
+        load.some(2);
 
-            next(GrpcFrames.SETTINGS, GrpcFrames.ACKNOWLEDGED);
-            assertThat(next(GrpcFrames.PING, GrpcFrames.ACKNOWLEDGED).content).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
-        }
+        next(GrpcFrames.SETTINGS, GrpcFrames.ACKNOWLEDGED);
+        assertThat(next(GrpcFrames.PING, GrpcFrames.ACKNOWLEDGED).content).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
     }
 
     @Test
-    void an_answer_without_a_message_is_a_failure() throws IOException {
+    void an_answer_without_a_message_is_a_failure() {
         refuses = true;
 
-        try (Load load = load()) {
-            assertThatThrownBy(() -> load.some(1)).hasMessageContaining("put was answered by an error");
-        }
+        assertThatThrownBy(() -> load.some(1)).hasMessageContaining("put was answered by an error");
     }
 
     @Test
     void a_reset_is_a_failure_only_with_an_error_code() throws IOException {
-        try (Load load = load()) {
-            reset = 0;
-            load.some(3);
+        reset = 0;
+        load.some(3);
 
-            reset = 2;
-            assertThatThrownBy(() -> load.some(3)).hasMessageContaining("put with the error code 2");
-        }
+        reset = 2;
+        assertThatThrownBy(() -> load.some(3)).hasMessageContaining("put with the error code 2");
     }
 
     @Test
-    void a_full_flow_control_window_is_an_error() throws IOException {
-        try (Load load = load()) {
-            assertThatThrownBy(() -> load.some(1_000)).hasMessageContaining("window is full");
-        }
+    void a_full_flow_control_window_is_an_error() {
+        assertThatThrownBy(() -> load.some(1_000)).hasMessageContaining("window is full");
     }
 }

@@ -1,13 +1,12 @@
 package io.rollcall.benchmarks.load;
 
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
-import jakarta.ws.rs.GET;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.JdkServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,32 +16,27 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LoadTest {
-    private static final byte[] GET = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-
-    private final List<HttpServer> servers = new ArrayList<>();
+    private final List<JdkServer> servers = new ArrayList<>();
 
     /** Starts a server that answers with this status and counts its requests. */
     private int server(int status, AtomicInteger asked) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", exchange -> {
+        JdkServer server = new JdkServer(exchange -> {
             asked.incrementAndGet();
             byte[] body = "some words".getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
-            exchange.close();
         });
-        server.start();
         servers.add(server);
-        return server.getAddress().getPort();
+        return server.port();
     }
 
     @AfterEach
     void end() {
-        servers.forEach(server -> server.stop(0));
+        servers.forEach(JdkServer::close);
     }
 
     private static Request get(String name, boolean counted) {
-        return new Request(name, GET, 200, counted);
+        return new Request(name, HttpConnection.get("/"), 200, counted);
     }
 
     @Test
@@ -53,7 +47,7 @@ class LoadTest {
             ports.add(server(200, counter));
         }
 
-        try (Load load = new Load(ports, 1, Protocol.HTTP, () -> get("read", true))) {
+        try (Load load = new Load(ports, 1, Protocol.HTTP, () -> get("read", true)).timeout(PATIENCE)) {
             load.some(30);
         }
 
@@ -67,8 +61,8 @@ class LoadTest {
         int port = server(200, new AtomicInteger());
 
         Load.Result result;
-        try (Load load = new Load(port, 2, () -> requests.get(turn.getAndIncrement() % 3))) {
-            result = load.atRate(300, Duration.ofMillis(100));
+        try (Load load = new Load(port, 2, () -> requests.get(turn.getAndIncrement() % 3)).timeout(PATIENCE)) {
+            result = load.atRate(30e6, Duration.ofNanos(1_000));
         }
 
         assertThat(result.requests()).isEqualTo(30);
@@ -82,7 +76,7 @@ class LoadTest {
     void an_unexpected_status_ends_the_load() throws IOException {
         int port = server(503, new AtomicInteger());
 
-        try (Load load = new Load(port, 1, () -> get("read", true))) {
+        try (Load load = new Load(port, 1, () -> get("read", true)).timeout(PATIENCE)) {
             assertThatThrownBy(() -> load.some(1))
                     .isInstanceOfSatisfying(UnexpectedAnswerException.class, wrong -> assertThat(wrong.status())
                             .isEqualTo(503))
