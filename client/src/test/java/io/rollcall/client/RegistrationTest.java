@@ -21,16 +21,13 @@ class RegistrationTest {
 
     private static final Instance OWN = up("SHOP", "shop-1").withLease(new LeaseTerms(10, 30));
 
+    private final ClientRig rig = rig(ACCEPTED);
+    private final Instance initial = onlyRegistration(rig);
+
     private static ClientRig rig(RegistryReply answer) {
         return new ClientRig(
                 ClientSettings.builder().server("http://a/eureka").instance(OWN).withoutLookUp(),
                 servers -> servers.answer("a", answer));
-    }
-
-    private static ClientRig afterRegistration() {
-        ClientRig rig = rig(ACCEPTED);
-        rig.servers.takeRequests();
-        return rig;
     }
 
     private static Instance registered(RegistryRequest request) {
@@ -46,18 +43,13 @@ class RegistrationTest {
 
     @Test
     void the_first_registration_has_the_current_time_as_version() {
-        ClientRig rig = rig(ACCEPTED);
-
-        Instance sent = onlyRegistration(rig);
-        assertThat(sent.lastDirtyTimestamp()).isEqualTo(1_700_000_000_000L);
-        assertThat(sent.withLastDirtyTimestamp(0)).isEqualTo(OWN);
+        assertThat(initial.lastDirtyTimestamp()).isEqualTo(1_700_000_000_000L);
+        assertThat(initial.withLastDirtyTimestamp(0)).isEqualTo(OWN);
         assertThat(rig.ended(rig.client.readyAsync())).isTrue();
     }
 
     @Test
     void renewals_follow_the_lease_terms_and_have_status_and_version() {
-        ClientRig rig = afterRegistration();
-
         rig.advance(Duration.ofMillis(9_999));
         assertThat(rig.servers.takeRequests()).isEmpty();
         rig.advance(Duration.ofMillis(1));
@@ -71,7 +63,6 @@ class RegistrationTest {
 
     @Test
     void a_slow_answer_does_not_delay_the_next_renewal() {
-        ClientRig rig = afterRegistration();
         rig.servers.hold();
         rig.advance(Duration.ofSeconds(14));
         assertThat(rig.servers.takeRequests()).hasSize(1);
@@ -83,33 +74,28 @@ class RegistrationTest {
 
     @Test
     void a_renewal_of_an_unknown_lease_registers_again_with_a_newer_version() {
-        ClientRig rig = rig(ACCEPTED);
-        long first = onlyRegistration(rig).lastDirtyTimestamp();
         rig.servers.acceptAllBut("a", RegistryRequest.Renew.class, new RegistryReply.Unknown());
 
         rig.advance(Duration.ofSeconds(10));
 
         List<RegistryRequest> requests = rig.servers.takeRequests();
         assertThat(requests).hasSize(2);
-        assertThat(registered(requests.get(1)).lastDirtyTimestamp()).isGreaterThan(first);
+        assertThat(registered(requests.get(1)).lastDirtyTimestamp()).isGreaterThan(initial.lastDirtyTimestamp());
         assertThat(rig.client.counts().lostLeases()).isEqualTo(1);
     }
 
     @Test
     void the_version_increases_even_if_the_clock_goes_back() {
-        ClientRig rig = rig(ACCEPTED);
-        long first = onlyRegistration(rig).lastDirtyTimestamp();
         rig.loop.timeOfDay(Instant.ofEpochMilli(5));
 
         rig.client.changeStatusAsync(InstanceStatus.DOWN);
         rig.loop.settle();
 
-        assertThat(onlyRegistration(rig).lastDirtyTimestamp()).isEqualTo(first + 1);
+        assertThat(onlyRegistration(rig).lastDirtyTimestamp()).isEqualTo(initial.lastDirtyTimestamp() + 1);
     }
 
     @Test
     void after_a_conflict_the_client_registers_with_a_higher_version() {
-        ClientRig rig = afterRegistration();
         rig.servers.acceptAllBut("a", RegistryRequest.Renew.class, new RegistryReply.Newer(1_900_000_000_000L));
 
         rig.advance(Duration.ofSeconds(10));
@@ -120,26 +106,25 @@ class RegistrationTest {
 
     @Test
     void retries_have_growing_delays_up_to_the_renewal_interval() {
-        ClientRig rig = rig(DOWN);
-        assertThat(rig.servers.takeRequests()).hasSize(1);
-        assertThat(rig.ended(rig.client.readyAsync())).isFalse();
+        ClientRig cutOff = rig(DOWN);
+        assertThat(cutOff.servers.takeRequests()).hasSize(1);
+        assertThat(cutOff.ended(cutOff.client.readyAsync())).isFalse();
 
         // Waits of at most 1, 2, 4, 8, 10, 10... s, and at least half of each.
-        rig.advance(Duration.ofSeconds(15));
-        assertThat(rig.servers.takeRequests().size()).isBetween(4, 6);
-        rig.advance(Duration.ofSeconds(100));
+        cutOff.advance(Duration.ofSeconds(15));
+        assertThat(cutOff.servers.takeRequests().size()).isBetween(4, 6);
+        cutOff.advance(Duration.ofSeconds(100));
         // More than ten: the longest delay still has jitter, so that clients do not retry together.
-        assertThat(rig.servers.takeRequests().size()).isBetween(11, 20);
+        assertThat(cutOff.servers.takeRequests().size()).isBetween(11, 20);
 
-        rig.servers.answer("a", ACCEPTED);
-        rig.advance(Duration.ofSeconds(10));
-        assertThat(rig.ended(rig.client.readyAsync())).isTrue();
-        assertThat(rig.client.counts().registrations()).isEqualTo(1);
+        cutOff.servers.answer("a", ACCEPTED);
+        cutOff.advance(Duration.ofSeconds(10));
+        assertThat(cutOff.ended(cutOff.client.readyAsync())).isTrue();
+        assertThat(cutOff.client.counts().registrations()).isEqualTo(1);
     }
 
     @Test
     void a_failed_renewal_is_retried_before_the_next_interval() {
-        ClientRig rig = rig(ACCEPTED);
         rig.servers.answer("a", DOWN);
         rig.advance(Duration.ofSeconds(10));
         rig.servers.takeRequests();
@@ -151,7 +136,6 @@ class RegistrationTest {
 
     @Test
     void a_status_change_is_sent_at_once_and_completes_when_a_server_accepts_it() {
-        ClientRig rig = afterRegistration();
         rig.servers.hold();
 
         CompletionStage<Void> change = rig.client.changeStatusAsync(InstanceStatus.DOWN);
@@ -170,8 +154,6 @@ class RegistrationTest {
 
     @Test
     void changes_between_up_and_out_of_service_pass_through_down() {
-        ClientRig rig = afterRegistration();
-
         CompletionStage<Void> out = rig.client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE);
         assertThat(rig.ended(out)).isTrue();
         List<RegistryRequest> there = rig.servers.takeRequests();
@@ -189,7 +171,6 @@ class RegistrationTest {
 
     @Test
     void a_change_does_not_complete_with_the_intermediate_status_down() {
-        ClientRig rig = rig(ACCEPTED);
         rig.servers.answer("a", request -> registered(request).status() == InstanceStatus.DOWN ? ACCEPTED : DOWN);
 
         CompletionStage<Void> out = rig.client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE);
@@ -201,7 +182,6 @@ class RegistrationTest {
 
     @Test
     void only_the_newest_pending_update_is_sent() {
-        ClientRig rig = afterRegistration();
         rig.servers.hold();
 
         CompletionStage<Void> first = rig.client.changeMetadataAsync(Map.of("load", "1"));
@@ -220,7 +200,6 @@ class RegistrationTest {
 
     @Test
     void an_update_is_sent_again_after_a_failure() {
-        ClientRig rig = afterRegistration();
         rig.servers.answer("a", DOWN);
 
         CompletionStage<Void> status = rig.client.changeStatusAsync(InstanceStatus.DOWN);
@@ -240,15 +219,12 @@ class RegistrationTest {
 
     @Test
     void an_update_without_effect_sends_nothing() {
-        ClientRig rig = afterRegistration();
-
         assertThat(rig.ended(rig.client.changeStatusAsync(InstanceStatus.UP))).isTrue();
         assertThat(rig.servers.takeRequests()).isEmpty();
     }
 
     @Test
     void a_rejected_registration_fails_the_update_and_is_retried() {
-        ClientRig rig = rig(ACCEPTED);
         rig.servers.answer("a", new RegistryReply.Refused(400));
         CompletionStage<Void> change = rig.client.changeMetadataAsync(Map.of("colour", "blue"));
         assertThat(rig.failed(change)).isTrue();
@@ -263,8 +239,6 @@ class RegistrationTest {
 
     @Test
     void close_cancels_the_lease_and_sends_nothing_more() {
-        ClientRig rig = afterRegistration();
-
         assertThat(rig.ended(rig.client.closeAsync())).isTrue();
         rig.advance(Duration.ofMinutes(5));
 
@@ -276,7 +250,6 @@ class RegistrationTest {
 
     @Test
     void close_waits_for_a_running_registration_before_it_cancels() {
-        ClientRig rig = afterRegistration();
         rig.servers.hold();
         CompletionStage<Void> change = rig.client.changeStatusAsync(InstanceStatus.DOWN);
         rig.loop.settle();
@@ -293,7 +266,6 @@ class RegistrationTest {
 
     @Test
     void close_times_out_if_servers_do_not_answer() {
-        ClientRig rig = rig(ACCEPTED);
         rig.servers.hold();
         CompletionStage<Void> closed = rig.client.closeAsync();
 
@@ -306,9 +278,9 @@ class RegistrationTest {
 
     @Test
     void a_client_without_an_instance_rejects_updates() {
-        ClientRig rig = new ClientRig(ClientSettings.builder().server("http://a/"), servers -> {});
+        ClientRig reader = new ClientRig(ClientSettings.builder().server("http://a/"), servers -> {});
 
-        assertThatThrownBy(() -> rig.client.changeStatusAsync(InstanceStatus.DOWN))
+        assertThatThrownBy(() -> reader.client.changeStatusAsync(InstanceStatus.DOWN))
                 .isInstanceOf(IllegalStateException.class);
     }
 }

@@ -1,11 +1,11 @@
 package io.rollcall.client;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
+import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.client.InstanceFixtures.json;
 import static io.rollcall.testkit.Instances.up;
@@ -17,6 +17,7 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.TlsMock;
@@ -45,34 +46,24 @@ class TlsServersTest {
 
     private static WireMockServer server(TestIdentity identity) {
         WireMockServer server = TlsMock.start(identity);
-        server.stubFor(any(anyUrl()).willReturn(aResponse().withStatus(200)));
-        server.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(204)));
-        server.stubFor(get("/eureka/apps")
-                .willReturn(aResponse()
-                        .withHeader("Content-Type", "application/json")
-                        .withBody(json(full(up("ORDERS", "o-1"))))));
+        server.stubFor(any(anyUrl()).willReturn(status(200)));
+        server.stubFor(post(anyUrl()).willReturn(status(204)));
+        server.stubFor(get("/eureka/apps").willReturn(status(200).withBody(json(full(up("ORDERS", "o-1"))))));
         return server;
     }
 
     private ClientSettings.Builder settings(WireMockServer server) {
-        return ClientSettings.builder()
+        return HttpRig.patient()
                 .server("https://shop:s3cret@127.0.0.1:" + server.httpsPort() + "/eureka/")
-                .trust(authority.certificate())
-                .connectTimeout(Eventually.PATIENCE)
-                .requestTimeout(Eventually.PATIENCE)
-                .closeTimeout(Eventually.PATIENCE);
+                .trust(authority.certificate());
     }
 
     @Test
     void every_request_has_the_credentials_of_the_url_and_the_watch_too() {
         WireMockServer server = server(authority.issue("server"));
-        ClientSettings settings = settings(server)
-                .instance(up("SHOP", "shop-1"))
-                .refreshInterval(Duration.ofMillis(200))
-                .build();
-        try (RegistryClient client = RegistryClient.start(settings)) {
-            client.awaitReady(Duration.ofMinutes(1));
-            assertThat(client.choose("ORDERS")).isPresent();
+        try (HttpRig rig = new HttpRig(settings(server).instance(up("SHOP", "shop-1")))) {
+            assertThat(rig.client.choose("ORDERS")).isPresent();
+            rig.advance(Duration.ofSeconds(30));
             Eventually.until("all kinds of requests", () -> paths(server)
                     .containsAll(List.of("/eureka/apps", "/eureka/apps/SHOP", "/eureka/apps/delta", "/api/v1/watch")));
         }
@@ -142,7 +133,7 @@ class TlsServersTest {
     void a_file_without_certificates_stops_the_start() {
         Path missing = folder.resolve("missing.pem");
         ClientSettings settings = ClientSettings.builder()
-                .server("https://127.0.0.1:1/eureka/")
+                .server("https://127.0.0.1:" + Ports.refusing())
                 .trust(missing)
                 .build();
         assertThatThrownBy(() -> RegistryClient.start(settings))

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
+import io.rollcall.testkit.Ports;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.info.Info;
 
 class RegistryMetricsTest {
     /** Sends no request, because it looks up nothing. */
     private final RegistryClient client = RegistryClient.start(ClientSettings.builder()
-            .server("http://127.0.0.1:9/")
+            .server("http://127.0.0.1:" + Ports.refusing())
             .withoutLookUp()
             .build());
 

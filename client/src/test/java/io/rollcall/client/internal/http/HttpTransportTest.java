@@ -1,6 +1,5 @@
 package io.rollcall.client.internal.http;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.absent;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
@@ -10,11 +9,14 @@ import static com.github.tomakehurst.wiremock.client.WireMock.equalToJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.putRequestedFor;
+import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static io.rollcall.client.InstanceFixtures.full;
 import static io.rollcall.client.InstanceFixtures.json;
+import static io.rollcall.testkit.Eventually.PATIENCE;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
@@ -22,6 +24,7 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
+import io.rollcall.client.HttpRig;
 import io.rollcall.client.InstanceFixtures;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
@@ -30,6 +33,7 @@ import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
@@ -46,7 +50,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,10 +71,8 @@ class HttpTransportTest {
     private static final Applications REGISTRY = full(up("ORDERS", "o-1"), up("STOCK", "s-1"));
     private static final int MAX_BODY = 64 << 10;
 
-    /** Timeout for requests that must succeed, even on a loaded machine. */
-    private static final Duration PATIENT = Duration.ofMinutes(1);
-
-    private final ClientEnvironment environment = RealEnvironment.open(settings("", PATIENT));
+    private final ClientEnvironment environment =
+            RealEnvironment.open(settings().build());
 
     @BeforeAll
     static void listen() {
@@ -88,28 +89,22 @@ class HttpTransportTest {
         environment.closing().run();
     }
 
-    private static ClientSettings settings(String userInfo, Duration timeout) {
-        return ClientSettings.builder()
-                .server("http://" + userInfo + "127.0.0.1:" + server.port() + "/eureka")
-                .connectTimeout(PATIENT)
-                .requestTimeout(timeout)
-                .fetchTimeout(timeout)
-                .maxBodyBytes(MAX_BODY)
-                .build();
+    private static ClientSettings.Builder settings() {
+        return HttpRig.patient().server(at(server.port()).base().toString()).maxBodyBytes(MAX_BODY);
     }
 
     private static ServerAddress at(int port) {
-        return ServerAddress.parse("http://127.0.0.1:" + port + "/", "");
+        return ServerAddress.parse("http://127.0.0.1:" + port + "/eureka", "");
     }
 
     private RegistryReply send(RegistryRequest request) {
-        return send(environment, settings("", PATIENT).servers().get(0), request);
+        return send(environment, at(server.port()), request);
     }
 
     private static RegistryReply send(ClientEnvironment by, ServerAddress address, RegistryRequest request) {
         CompletableFuture<RegistryReply> reply = new CompletableFuture<>();
         by.transport().send(address, request, reply::complete);
-        return reply.orTimeout(2, TimeUnit.MINUTES).join();
+        return reply.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     private static void answers(ResponseDefinitionBuilder response) {
@@ -117,10 +112,7 @@ class HttpTransportTest {
     }
 
     private static ResponseDefinitionBuilder ok(byte[] body) {
-        return aResponse()
-                .withStatus(200)
-                .withHeader("Content-Type", "application/json")
-                .withBody(body);
+        return status(200).withHeader("Content-Type", "application/json").withBody(body);
     }
 
     private static ResponseDefinitionBuilder packed(byte[] body) {
@@ -129,7 +121,7 @@ class HttpTransportTest {
 
     @Test
     void a_registration_is_posted_in_eureka_format() {
-        answers(aResponse().withStatus(204));
+        answers(status(204));
         assertThat(send(REGISTER)).isEqualTo(new RegistryReply.Accepted());
         server.verify(
                 postRequestedFor(urlEqualTo("/eureka/apps/SHOP"))
@@ -153,7 +145,7 @@ class HttpTransportTest {
 
     @Test
     void a_renewal_has_status_and_version_and_no_body() {
-        answers(aResponse().withStatus(200));
+        answers(status(200));
         assertThat(send(RENEW)).isEqualTo(new RegistryReply.Accepted());
         server.verify(putRequestedFor(urlEqualTo("/eureka/apps/SHOP/shop-1?status=UP&lastDirtyTimestamp=1700000000123"))
                 .withHeader("Content-Length", equalTo("0")));
@@ -161,7 +153,7 @@ class HttpTransportTest {
 
     @Test
     void an_id_with_special_characters_is_one_path_segment() {
-        answers(aResponse().withStatus(200));
+        answers(status(200));
         Instance odd = up("SHOP", "host:shop:8080 50%?#ä+x");
         assertThat(send(new RegistryRequest.Cancel(odd.key()))).isEqualTo(new RegistryReply.Accepted());
         server.verify(deleteRequestedFor(urlEqualTo("/eureka/apps/SHOP/host:shop:8080%2050%25%3F%23%C3%A4%2Bx")));
@@ -204,8 +196,8 @@ class HttpTransportTest {
 
     @Test
     void credentials_are_sent_as_basic_authorization_only() {
-        answers(aResponse().withStatus(200).withFault(Fault.EMPTY_RESPONSE));
-        ServerAddress secured = settings("ann:s3cret@", PATIENT).servers().get(0);
+        answers(status(200).withFault(Fault.EMPTY_RESPONSE));
+        ServerAddress secured = ServerAddress.parse("http://ann:s3cret@127.0.0.1:" + server.port() + "/eureka", "");
         assertThat(send(environment, secured, FETCH).toString())
                 .doesNotContain("s3cret")
                 .doesNotContain("YW5u");
@@ -216,10 +208,7 @@ class HttpTransportTest {
 
     @Test
     void status_404_means_unknown_also_with_a_web_page() {
-        answers(aResponse()
-                .withStatus(404)
-                .withHeader("Content-Type", "text/html")
-                .withBody("<html>no</html>"));
+        answers(status(404).withHeader("Content-Type", "text/html").withBody("<html>no</html>"));
         for (RegistryRequest request : new RegistryRequest[] {RENEW, CANCEL, FETCH, REGISTER}) {
             assertThat(send(request)).isEqualTo(new RegistryReply.Unknown());
         }
@@ -227,18 +216,16 @@ class HttpTransportTest {
 
     @Test
     void a_conflict_reports_the_version_of_the_server() {
-        answers(aResponse()
-                .withStatus(409)
-                .withBody(EurekaJson.registration(OWN.withLastDirtyTimestamp(1_800_000_000_000L))));
+        answers(status(409).withBody(EurekaJson.registration(OWN.withLastDirtyTimestamp(1_800_000_000_000L))));
         assertThat(send(RENEW)).isEqualTo(new RegistryReply.Newer(1_800_000_000_000L));
-        answers(aResponse().withStatus(409).withBody("conflict"));
+        answers(status(409).withBody("conflict"));
         assertThat(send(RENEW)).isEqualTo(new RegistryReply.Refused(409));
     }
 
     @Test
     void any_other_status_is_a_refusal() {
         for (int status : new int[] {201, 202, 400, 401, 403, 429, 500, 502, 503}) {
-            answers(aResponse().withStatus(status).withBody("{}"));
+            answers(status(status).withBody("{}"));
             for (RegistryRequest request : new RegistryRequest[] {REGISTER, RENEW, CANCEL, FETCH}) {
                 assertThat(send(request)).isEqualTo(new RegistryReply.Refused(status));
             }
@@ -247,16 +234,15 @@ class HttpTransportTest {
 
     @Test
     void a_registration_succeeds_only_with_204_and_a_renewal_only_with_200() {
-        answers(aResponse().withStatus(200));
+        answers(status(200));
         assertThat(send(REGISTER)).isEqualTo(new RegistryReply.Refused(200));
-        answers(aResponse().withStatus(204));
+        answers(status(204));
         assertThat(send(RENEW)).isEqualTo(new RegistryReply.Refused(204));
     }
 
     @Test
     void a_web_page_with_status_200_is_no_success() {
-        answers(aResponse()
-                .withStatus(200)
+        answers(status(200)
                 .withHeader("Content-Type", "text/html; charset=utf-8")
                 .withBody("<html><body>Please log in</body></html>"));
         assertThat(send(RENEW)).isInstanceOf(RegistryReply.Unreadable.class);
@@ -266,7 +252,7 @@ class HttpTransportTest {
 
     @Test
     void a_redirect_is_not_followed() {
-        answers(aResponse().withStatus(302).withHeader("Location", "/elsewhere"));
+        answers(status(302).withHeader("Location", "/elsewhere"));
         assertThat(send(FETCH)).isEqualTo(new RegistryReply.Refused(302));
         assertThat(send(REGISTER)).isEqualTo(new RegistryReply.Refused(302));
         server.verify(0, getRequestedFor(urlEqualTo("/elsewhere")));
@@ -312,15 +298,17 @@ class HttpTransportTest {
 
     @Test
     void a_closed_port_is_no_answer() {
-        assertThat(send(environment, at(Ports.free()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
+        assertThat(send(environment, at(Ports.refusing()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
     }
 
     @Test
-    void a_missing_answer_times_out() throws IOException {
-        ClientEnvironment hasty = RealEnvironment.open(settings("", Duration.ofMillis(100)));
-        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-            assertThat(send(hasty, at(silent.getLocalPort()), FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
-            assertThat(send(hasty, at(silent.getLocalPort()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
+    void a_missing_answer_times_out() {
+        Duration limit = Duration.ofMillis(50);
+        ClientEnvironment hasty = RealEnvironment.open(
+                settings().requestTimeout(limit).fetchTimeout(limit).build());
+        try {
+            assertThat(send(hasty, at(Ports.silent()), FETCH)).isInstanceOf(RegistryReply.Unreachable.class);
+            assertThat(send(hasty, at(Ports.silent()), RENEW)).isInstanceOf(RegistryReply.Unreachable.class);
         } finally {
             hasty.closing().run();
         }
@@ -352,57 +340,28 @@ class HttpTransportTest {
     }
 
     @Test
-    void a_slow_answer_times_out_and_its_connection_is_closed() throws Exception {
+    void a_slow_answer_times_out_and_its_connection_is_closed() throws IOException {
+        int length = 16 << 20;
+        ManualLoop loop = new ManualLoop();
+        CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<Void> sending = new CompletableFuture<>();
-            CompletableFuture<Void> hungUp = new CompletableFuture<>();
-            Thread slowServer = new Thread(() -> sendSlowly(listening, sending, hungUp));
-            slowServer.setDaemon(true);
-            slowServer.start();
-
-            // In real time, the timeout for the head might come first on a busy machine.
-            ManualLoop loop = new ManualLoop();
-            CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
-            new HttpTransport(
-                            HttpClient.newHttpClient(),
-                            loop::execute,
-                            loop,
-                            settings("", PATIENT).calls(),
-                            MAX_BODY)
+            listening.setSoTimeout((int) PATIENCE.toMillis());
+            ClientSettings.Calls calls = settings().build().calls();
+            new HttpTransport(HttpClient.newHttpClient(), loop::execute, loop, calls, length)
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
-            assertThat(sending).succeedsWithin(PATIENT);
+            try (Socket socket = listening.accept()) {
+                OutputStream out = socket.getOutputStream();
+                socket.getInputStream().skipNBytes(1);
+                out.write(EurekaJson.utf8("HTTP/1.1 200 OK\r\nContent-Length: " + length + "\r\n\r\n"));
+                // The kernel buffers less, so the client is reading the body when this call returns.
+                out.write(new byte[length / 2]);
 
-            loop.advance(PATIENT);
+                loop.advance(PATIENCE);
 
-            assertThat(answer)
-                    .isCompletedWithValue(new RegistryReply.Unreachable("no complete answer within 60000 ms"));
-
-            assertThat(hungUp).succeedsWithin(Duration.ofMinutes(1));
-        }
-    }
-
-    /**
-     * Answers with a head, and then a byte every 20 ms without end. Completes {@code sending} after some of them, and
-     * {@code hungUp} when the client disconnects.
-     */
-    private static void sendSlowly(
-            ServerSocket listening, CompletableFuture<Void> sending, CompletableFuture<Void> hungUp) {
-        try (Socket socket = listening.accept();
-                OutputStream out = socket.getOutputStream()) {
-            socket.getInputStream().skipNBytes(1);
-            out.write("HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 60000\r\n\r\n"
-                    .getBytes(StandardCharsets.US_ASCII));
-            for (int sent = 1; ; sent++) {
-                out.write(' ');
-                out.flush();
-                if (sent == 5) {
-                    sending.complete(null);
-                }
-                // Only a delay between two bytes; no other thread unparks this one.
-                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                assertThat(answer)
+                        .isCompletedWithValue(new RegistryReply.Unreachable("no complete answer within 120000 ms"));
+                Eventually.asserted(() -> assertThatIOException().isThrownBy(() -> out.write(' ')));
             }
-        } catch (IOException closed) {
-            hungUp.complete(null);
         }
     }
 }

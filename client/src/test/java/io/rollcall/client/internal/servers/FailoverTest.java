@@ -17,11 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which server is called, and how long a failed server is avoided. */
 class FailoverTest {
     private static final RegistryReply ACCEPTED = new RegistryReply.Accepted();
     private static final RegistryReply DOWN = new RegistryReply.Unreachable("refused");
+
+    private final ClientRig rig = rig(3);
+    private final String home = hosts(rig).get(0);
 
     private static ClientSettings.Builder settings() {
         return ClientSettings.builder()
@@ -60,16 +65,12 @@ class FailoverTest {
 
     @Test
     void a_client_stays_with_a_working_server() {
-        ClientRig rig = rig(3);
-        String home = hosts(rig).get(0);
         rig.advance(Duration.ofMinutes(10));
         assertThat(hosts(rig)).hasSize(60).containsOnly(home);
     }
 
     @Test
     void after_a_failure_the_next_server_is_asked_at_once_own_zone_first() {
-        ClientRig rig = rig(3);
-        String home = hosts(rig).get(0);
         rig.servers.answer(home, DOWN);
 
         rig.advance(Duration.ofSeconds(10));
@@ -84,8 +85,6 @@ class FailoverTest {
 
     @Test
     void a_failed_server_is_avoided_longer_each_time() {
-        ClientRig rig = rig(3);
-        String home = hosts(rig).get(0);
         rig.servers.answer(home, DOWN);
 
         rig.advance(Duration.ofHours(2));
@@ -116,8 +115,6 @@ class FailoverTest {
 
     @Test
     void a_client_returns_to_its_preferred_server() {
-        ClientRig rig = rig(3);
-        String home = hosts(rig).get(0);
         rig.servers.answer(home, DOWN);
         rig.servers.answer(other(home), DOWN);
         rig.advance(Duration.ofSeconds(60));
@@ -132,11 +129,11 @@ class FailoverTest {
 
     @Test
     void servers_in_quarantine_are_tried_once_per_request_if_there_is_no_other() {
-        ClientRig rig = new ClientRig(settings(), servers -> {}, 3);
-        assertThat(hosts(rig)).containsExactlyInAnyOrder("west-1", "east-1", "east-2");
+        ClientRig cutOff = new ClientRig(settings(), servers -> {}, 3);
+        assertThat(hosts(cutOff)).containsExactlyInAnyOrder("west-1", "east-1", "east-2");
 
-        rig.advance(Duration.ofSeconds(1));
-        assertThat(hosts(rig)).containsExactlyInAnyOrder("west-1", "east-1", "east-2");
+        cutOff.advance(Duration.ofSeconds(1));
+        assertThat(hosts(cutOff)).containsExactlyInAnyOrder("west-1", "east-1", "east-2");
     }
 
     @Test
@@ -170,21 +167,16 @@ class FailoverTest {
         assertThat(servers.failed(one, 0).failures()).isEqualTo(1);
     }
 
-    @Test
-    void a_refused_request_is_sent_to_the_next_server() {
-        for (int status : new int[] {302, 401, 403, 429, 500, 503}) {
-            ClientRig rig = rig(3);
-            String home = hosts(rig).get(0);
-            rig.servers.answer(home, new RegistryReply.Refused(status));
-            rig.advance(Duration.ofSeconds(10));
-            assertThat(hosts(rig)).as("status %d", status).containsExactly(home, other(home));
-        }
+    @ParameterizedTest
+    @ValueSource(ints = {302, 401, 403, 429, 500, 503})
+    void a_refused_request_is_sent_to_the_next_server(int status) {
+        rig.servers.answer(home, new RegistryReply.Refused(status));
+        rig.advance(Duration.ofSeconds(10));
+        assertThat(hosts(rig)).containsExactly(home, other(home));
     }
 
     @Test
     void an_unknown_lease_is_not_a_server_failure() {
-        ClientRig rig = rig(3);
-        String home = hosts(rig).get(0);
         rig.servers.acceptAllBut(home, RegistryRequest.Renew.class, new RegistryReply.Unknown());
 
         rig.advance(Duration.ofSeconds(10));
@@ -194,14 +186,14 @@ class FailoverTest {
 
     @Test
     void a_wrong_base_url_is_a_server_failure() {
-        ClientRig rig = new ClientRig(
+        ClientRig misled = new ClientRig(
                 ClientSettings.builder().server("http://a/wrong/").server("http://b/eureka/"), servers -> {
                     servers.answer("a", new RegistryReply.Unknown());
                     servers.list("b", up("ORDERS", "o-1"));
                 });
 
-        rig.advance(Duration.ofSeconds(1));
+        misled.advance(Duration.ofSeconds(1));
 
-        assertThat(rig.client.application("ORDERS")).hasSize(1);
+        assertThat(misled.client.application("ORDERS")).hasSize(1);
     }
 }
