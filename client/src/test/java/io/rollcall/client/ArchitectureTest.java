@@ -3,6 +3,7 @@ package io.rollcall.client;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.ArchConfiguration;
@@ -59,6 +60,13 @@ class ArchitectureTest {
                 .as("%s must be rejected", planted.getSimpleName())
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining(planted.getSimpleName());
+    }
+
+    @Test
+    void the_rules_run_on_the_whole_module_without_its_tests() {
+        assertThat(MODULE.contain(RegistryClient.class)).isTrue();
+        assertThat(MODULE.contain(ArchitectureTest.class)).isFalse();
+        assertThat(MODULE.size()).isGreaterThan(50);
     }
 
     @Test

@@ -200,6 +200,17 @@ class ArchitectureTest {
     }
 
     @Test
+    void the_exempt_classes_of_the_client_would_break_the_rule() {
+        for (String exempt : List.of("loop.ThreadLoop", "internal.http.RealEnvironment")) {
+            assertThat(makesThreadsAndNothingElse("io.rollcall.client." + exempt)
+                            .evaluate(CODE)
+                            .hasViolation())
+                    .as(exempt)
+                    .isTrue();
+        }
+    }
+
+    @Test
     void names_that_say_nothing_are_rejected() {
         assertRejected(
                 NAMES_SAY_WHAT_A_CLASS_IS,

@@ -96,6 +96,19 @@ class NativeLaneTest {
     }
 
     @Test
+    void a_registration_a_change_and_a_cancel_each_reach_a_peer_within_100_ms() {
+        for (int i = 0; i < 2; i++) {
+            nodes.registerAtNode("quick", DIRTY + i, "write " + i);
+            nodes.time.pass(Duration.ofMillis(100));
+            assertThat(OddCluster.said(nodes.healthy.find("SHOP", "quick"))).isEqualTo("write " + i);
+        }
+
+        nodes.node.cancel(OddCluster.key("quick"));
+        nodes.time.pass(Duration.ofMillis(100));
+        assertThat(nodes.healthy.find("SHOP", "quick")).isNull();
+    }
+
+    @Test
     void two_idle_nodes_exchange_less_than_four_kilobytes_a_second() {
         for (int i = 0; i < 1_000; i++) {
             nodes.registerAtNode("idle-" + i, DIRTY, "first");

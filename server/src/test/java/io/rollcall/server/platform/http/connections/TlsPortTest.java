@@ -3,9 +3,11 @@ package io.rollcall.server.platform.http.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.Environment.HttpTuning;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.HttpConnection;
@@ -93,6 +95,22 @@ class TlsPortTest {
                     .toArray(String[]::new));
 
             assertThatThrownBy(socket::startHandshake).hasMessageContaining("handshake_failure");
+        }
+    }
+
+    @Test
+    void ciphers_without_forward_secrecy_or_aead_are_removed() throws Exception {
+        TlsFilter filter = new TlsFilter(IdentityFiles.open(identity.key(), identity.certificate()));
+
+        assertThat(filter.getServerSSLEngineConfigurator().createSSLEngine().getEnabledCipherSuites())
+                .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256")
+                .noneMatch(suite -> suite.matches("TLS_(RSA|ECDH|DHE)_.*|.*_CBC_.*"));
+    }
+
+    @Test
+    void a_real_node_gives_a_handshake_10_seconds() {
+        try (SystemEnvironment real = new SystemEnvironment()) {
+            assertThat(real.httpTuning().firstByte()).hasSeconds(10);
         }
     }
 

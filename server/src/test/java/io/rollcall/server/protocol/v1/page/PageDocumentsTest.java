@@ -133,6 +133,15 @@ class PageDocumentsTest {
                 .expectProblem(400, reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({"/page/story?app=ORDERS&id=o-1", "/page/leases?app=ORDERS&id=o-1"})
+    void a_node_that_is_not_synchronized_serves_the_page_and_answers_503_about_instances(String path) {
+        node.state.mayBeRead(false);
+
+        assertThat(node.get(path).expect(503).header("Retry-After")).isNotEmpty();
+        node.get("/").expect(200);
+    }
+
     @Test
     void a_node_answers_a_question_of_a_later_release_with_nothing() {
         Inquiries inquiries = new Inquiries(node.node, new LocalAnswers(node.node));
