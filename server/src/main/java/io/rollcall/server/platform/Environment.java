@@ -59,6 +59,11 @@ public interface Environment extends AutoCloseable {
 
     HttpTuning httpTuning();
 
+    /** Returns the limit of a wait in real time, which no loop can measure, given the usual one. */
+    default Duration realLimit(Duration usual) {
+        return usual;
+    }
+
     /** Returns the transport to the other nodes, given the real one. */
     default PeerTransport peerTransport(PeerTransport http) {
         return http;

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
 /** The real clocks, random numbers, threads and heap of this process. */
-public final class SystemEnvironment implements Environment {
+public class SystemEnvironment implements Environment {
     private static final int IDLE_THREAD_SECONDS = 60;
 
     private final SecureRandom random = new SecureRandom();

@@ -91,6 +91,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private long heapBytes = Runtime.getRuntime().maxMemory();
         private HttpTuning tuning = PATIENT;
         private boolean inRealTime;
+        private boolean onDisk;
         private boolean onlyVirtualTime;
 
         private Setup(Map<String, String> settings) {
@@ -136,7 +137,13 @@ public class LocalNode implements HttpTarget, AutoCloseable {
             return this;
         }
 
-        /** Lets no real time pass for watches either. They get a change only when the test moves the clock. */
+        /** Uses the Raft store on disk in virtual time. Once it has an entry, it has limits of real time. */
+        public Setup onDisk() {
+            onDisk = true;
+            return this;
+        }
+
+        /** Lets watches get a change only when the test moves the clock. */
         public Setup onlyVirtualTime() {
             onlyVirtualTime = true;
             return this;
@@ -175,8 +182,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         node = new Node(
                 Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings),
                 setup.inRealTime
-                        ? new SystemEnvironment()
-                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, store, setup.onlyVirtualTime),
+                        ? new PatientEnvironment(setup.tuning)
+                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, setup.onDisk ? null : store, setup.onlyVirtualTime),
                 features);
         budget = node.budget();
         replica = node.core().replica();

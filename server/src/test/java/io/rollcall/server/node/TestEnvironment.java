@@ -1,5 +1,10 @@
 package io.rollcall.server.node;
 
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;
@@ -22,28 +27,25 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** An environment in virtual time, with the persistent entries in memory. */
-final class TestEnvironment implements Environment {
-    /** Loops that keep a pace of milliseconds, or look at files. Real time runs for them too, so they need no test to move the clock. */
-    private static final Set<String> ALSO_REAL_TIME = Set.of("watches", "access-file");
-
-    private final SystemEnvironment system = new SystemEnvironment();
-    private final Queue<VirtualTime.VirtualLoop> loops = new ConcurrentLinkedQueue<>();
+/** An environment in virtual time. */
+final class TestEnvironment extends PatientEnvironment {
+    private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
     /** Releases the clock for each request that has no answer yet. */
     private final Set<Runnable> requests = ConcurrentHashMap.newKeySet();
 
     private final VirtualTime time;
     private final long heapBytes;
-    private final HttpTuning tuning;
-    private final PersistentStore store;
+    /** Null for the Raft store on disk. */
+    private final @Nullable PersistentStore store;
+
     private final boolean onlyVirtualTime;
     private volatile boolean closed;
 
     TestEnvironment(
-            VirtualTime time, long heapBytes, HttpTuning tuning, PersistentStore store, boolean onlyVirtualTime) {
+            VirtualTime time, long heapBytes, HttpTuning tuning, @Nullable PersistentStore store, boolean onlyVirtualTime) {
+        super(tuning);
         this.time = time;
         this.heapBytes = heapBytes;
-        this.tuning = tuning;
         this.store = store;
         this.onlyVirtualTime = onlyVirtualTime;
     }
@@ -58,10 +60,7 @@ final class TestEnvironment implements Environment {
         return time.nanos();
     }
 
-    @Override
-    public RandomGenerator random() {
-        return system.random();
-    }
+    
 
     @Override
     public long heapBytes() {
@@ -71,17 +70,23 @@ final class TestEnvironment implements Environment {
     @Override
     public Loop loop(String name) {
         VirtualTime.VirtualLoop loop = time.loop(name);
-        loops.add(loop);
-        return !onlyVirtualTime && ALSO_REAL_TIME.contains(name)
-                ? new BothTimes(loop, system.loop(name + "-timers"))
+        endings.add(loop::close);
+        return name.equals("watches") && !onlyVirtualTime
+                ? new PacedLoop(loop, super.loop("watch-timers"), new AtomicLong())
                 : loop;
     }
 
-    /** A loop whose clock is the sum of virtual and real time. A timer runs when either has passed. */
-    private record BothTimes(Loop virtual, Loop real) implements Loop {
+    /**
+     * The loop of the watches. Its short timers also run in real time, so changes arrive without a move of the clock. Its
+     * clock skips only the pauses between rounds, so nothing times out unless a test lets it.
+     */
+    private record PacedLoop(Loop virtual, Loop real, AtomicLong skippedNanos) implements Loop {
+        private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(2);
+        private static final Duration LONGEST_RETRY = Duration.ofMillis(250);
+
         @Override
         public long nanos() {
-            return virtual.nanos() + real.nanos();
+            return virtual.nanos() + skippedNanos.get();
         }
 
         @Override
@@ -91,6 +96,12 @@ final class TestEnvironment implements Environment {
 
         @Override
         public Timer after(Duration delay, Runnable task) {
+            if (delay.compareTo(LONGEST_RETRY) > 0) {
+                return virtual.after(delay, task);
+            }
+            if (delay.compareTo(BETWEEN_ROUNDS) <= 0) {
+                skippedNanos.addAndGet(delay.toNanos());
+            }
             AtomicBoolean done = new AtomicBoolean();
             Runnable once = () -> {
                 if (!done.getAndSet(true)) {
@@ -143,25 +154,34 @@ final class TestEnvironment implements Environment {
         };
     }
 
+    /** The clock waits for the pools that send requests, because they also start the time-outs. */
     @Override
     public ExecutorService threads(String name, int count) {
-        return system.threads(name, count);
+        if (!name.endsWith("-io")) {
+            return super.threads(name, count);
+        }
+        ExecutorService pool = new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>()) {
+            @Override
+            public void execute(Runnable task) {
+                Consumer<Runnable> held = holding(name, Runnable::run);
+                super.execute(() -> held.accept(task));
+            }
+        };
+        endings.add(pool::shutdown);
+        return pool;
     }
 
-    @Override
-    public HttpTuning httpTuning() {
-        return tuning;
-    }
+    
 
     @Override
     public PersistentStore store(Supplier<PersistentStore> raft) {
-        return store;
+        return store == null ? raft.get() : store;
     }
 
     @Override
     public void close() {
-        loops.forEach(VirtualTime.VirtualLoop::close);
-        system.close();
+        endings.forEach(Runnable::run);
+        super.close();
         closed = true;
         requests.forEach(Runnable::run);
     }

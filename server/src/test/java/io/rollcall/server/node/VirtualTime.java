@@ -189,6 +189,7 @@ public final class VirtualTime implements InstantSource {
     public final class VirtualLoop implements Loop, AutoCloseable {
         private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         private final ThreadLoop thread;
+        private final AtomicBoolean runsTask = new AtomicBoolean();
         private volatile boolean closed;
 
         private VirtualLoop(String name) {
@@ -234,16 +235,19 @@ public final class VirtualTime implements InstantSource {
             }
             synchronized (this) {
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-                    try {
-                        task.run();
-                    } catch (RuntimeException | Error failure) {
+                    runsTask.set(true);
+ try { task.run(); } catch (RuntimeException | Error failure) {
                         log.error("a task failed", failure);
-                    } finally {
-                        busy.decrementAndGet();
-                    }
+                    } finally { endTask(); }
                 }
             }
             return true;
+        }
+
+        private void endTask() {
+            if (runsTask.getAndSet(false)) {
+                busy.decrementAndGet();
+            }
         }
 
         private void dropTasks() {
@@ -256,8 +260,9 @@ public final class VirtualTime implements InstantSource {
         public void close() {
             closed = true;
             loops.remove(this);
-            thread.close();
-            dropTasks();
+            thread.close(); dropTasks();
+ // The running task may wait for a loop that is closed. It must not stop the clock of other nodes.
+ endTask();
         }
     }
 }

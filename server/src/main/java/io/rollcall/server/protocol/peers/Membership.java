@@ -66,7 +66,7 @@ final class Membership implements Feature.Part, Peers {
     /** A waiting write takes about 200 bytes, so the lane of a slow peer takes at most a fortieth of the heap. */
     private static final int HEAP_BYTES_PER_OUTBOX_WRITE = 8_192;
 
-    private static final long REPORT_WAIT_MILLIS = 1_000;
+    private static final Duration REPORT_WAIT = Duration.ofSeconds(1);
 
     private static final Set<ClusterView.Link> UNHEARD =
             EnumSet.of(ClusterView.Link.NEW, ClusterView.Link.DOWN, ClusterView.Link.ONE_WAY);
@@ -127,7 +127,7 @@ final class Membership implements Feature.Part, Peers {
                     whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
         }
         Executor io = environment.threads("peer-io", 2);
-        HttpClient.Builder http = PeerHttpClient.settings(io);
+        HttpClient.Builder http = PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
         tls.outgoing().ifPresent(http::sslContext);
         return new HttpPeerTransport(
                 new PeerHttpClient(http.build(), io, loop),
@@ -220,7 +220,7 @@ final class Membership implements Feature.Part, Peers {
         CountDownLatch refreshed = new CountDownLatch(1);
         replicator.refreshView(refreshed::countDown);
         try {
-            if (!refreshed.await(REPORT_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!refreshed.await(environment.realLimit(REPORT_WAIT).toMillis(), TimeUnit.MILLISECONDS)) {
                 log.debug("the loop of the peers is busy, so the report shows the links of its last round");
             }
         } catch (InterruptedException interrupted) {

@@ -24,17 +24,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends POST requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws.
- *
- * @param http called with each request
- */
-public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop loop) {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
-
-    public PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
-        this(() -> http, executor, loop);
-    }
+/** Sends POST requests to nodes and Eureka servers, with limits of time and size. Never blocks or throws. */
+public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** Returns the settings of every such client: HTTP/1.1, no redirects, no proxy. */
     public static HttpClient.Builder settings(Executor executor) {
@@ -47,10 +39,14 @@ public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop 
                 .executor(executor);
     }
 
-    /** Builds the client with the first request. A node without peers starts faster, because TLS takes long to set up. */
-    public static Supplier<HttpClient> lazily(HttpClient.Builder settings) {
-        Map<HttpClient.Builder, HttpClient> built = new ConcurrentHashMap<>();
-        return () -> built.computeIfAbsent(settings, HttpClient.Builder::build);
+    /** Returns a consumer that passes on only its first value. Thread-safe. */
+    public static <T> Consumer<T> once(Consumer<T> whenDone) {
+        AtomicBoolean done = new AtomicBoolean();
+        return value -> {
+            if (done.compareAndSet(false, true)) {
+                whenDone.accept(value);
+            }
+        };
     }
 
     public sealed interface Result {}
@@ -88,12 +84,7 @@ public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop 
             Duration timeout,
             int maxBytes,
             Consumer<Result> whenDone) {
-        AtomicBoolean done = new AtomicBoolean();
-        Consumer<Result> once = result -> {
-            if (done.compareAndSet(false, true)) {
-                whenDone.accept(result);
-            }
-        };
+        Consumer<Result> once = once(whenDone);
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(to)
                     .POST(
@@ -102,7 +93,7 @@ public record PeerHttpClient(Supplier<HttpClient> http, Executor executor, Loop 
                                     : HttpRequest.BodyPublishers.ofByteArray(body));
             headers.forEach(request::header);
             CompletableFuture<HttpResponse<byte[]>> exchange =
-                    http.get().sendAsync(request.build(), head -> new LimitedBody(head, maxBytes));
+                    http.sendAsync(request.build(), head -> new LimitedBody(head, maxBytes));
             // The time-out of HttpRequest covers only the head of the answer.
             Loop.Timer timer = loop.after(timeout, () -> {
                 // Reported first, because the cancelled exchange would report another cause.

@@ -81,20 +81,15 @@ public final class EurekaReplication implements Feature.Part {
         this.config = node.config();
         this.loop = environment.loop("eureka-peers");
         this.lookups = environment.loop("eureka-lookups");
-        Executor io = environment.threads("eureka-io", 2);
-        Executor reading = environment.threads("eureka-reading", 1);
         this.credentials = config.get(Keys.EUREKA_PEERS_CREDENTIALS)
                 .map(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file));
-        HttpClient.Builder http = PeerHttpClient.settings(io);
         this.trusted = TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES);
-        trusted.ifPresent(file -> http.sslContext(file.context()));
         trusted.ifPresent(file -> node.certificates().follow(Keys.EUREKA_PEERS_CERTIFICATES, file::inUse));
         InetAddress bind = config.bindAddress();
         this.peers = new EurekaPeers(
                 node.core().replica(),
                 environment.eurekaTransport(new HttpEurekaTransport(
-                        new PeerHttpClient(PeerHttpClient.lazily(http), io, loop),
-                        reading,
+                        environment, loop, trusted.map(TrustedFile::context),
                         node.reader()::entity,
                         credentials,
                         ownAddress(bind))),

@@ -1,5 +1,9 @@
 package io.rollcall.server.protocol.eureka.servers;
 
+import io.rollcall.server.platform.Environment;
+import io.rollcall.client.loop.Loop;
+import java.net.http.HttpClient;
+import javax.net.ssl.SSLContext;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaItem;
@@ -28,38 +32,52 @@ final class HttpEurekaTransport implements EurekaTransport {
     private static final Duration WITHIN = Duration.ofSeconds(5);
     private static final int MAX_ANSWER_BYTES = 16 << 20;
 
-    private final PeerHttpClient client;
-    private final RegistryDownload download;
+    private final Environment environment;
+    private final Loop loop;
+    private final Executor io;
+    private final Executor reading;
+    private final HttpClient.Builder settings;
     private final Function<LiveInstance, byte[]> entity;
     private final Optional<String> credentials;
     private final String ownAddress;
+    private @Nullable PeerHttpClient client;
 
-    /**
-     * @param client its executor encodes batches; two threads are enough
-     * @param credentials {@code user:password} for servers whose address has none
-     */
+    /** @param credentials {@code user:password} for servers whose address has none */
     HttpEurekaTransport(
-            PeerHttpClient client,
-            Executor reading,
+            Environment environment,
+            Loop loop,
+            Optional<SSLContext> tls,
             Function<LiveInstance, byte[]> entity,
             Optional<String> credentials,
             String ownAddress) {
-        this.client = client;
-        this.download = new RegistryDownload(client, reading);
+        this.environment = environment;
+        this.loop = loop;
+        this.io = environment.threads("eureka-io", 2);
+        this.reading = environment.threads("eureka-reading", 1);
+        this.settings = PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
+        tls.ifPresent(settings::sslContext);
         this.entity = entity;
         this.credentials = credentials;
         this.ownAddress = ownAddress;
     }
 
+    /** Builds the client with the first request. A node without servers starts faster, because TLS is slow to set up. */
+    private synchronized PeerHttpClient client() {
+        if (client == null) {
+            client = new PeerHttpClient(settings.build(), io, loop);
+        }
+        return client;
+    }
+
     @Override
     public void send(PeerAddress to, List<EurekaItem> batch, Consumer<Sent> whenDone) {
         try {
-            client.executor().execute(() -> {
+            io.execute(() -> {
                 byte[] body = BatchJson.write(batch, entity);
                 Map<String, String> headers = headers(to);
                 headers.put("Content-Type", "application/json");
                 URI uri = URI.create(to.address() + "peerreplication/batch/");
-                client.send(uri, headers, body, WITHIN, MAX_ANSWER_BYTES, result -> {
+                client().send(uri, headers, body, WITHIN, MAX_ANSWER_BYTES, result -> {
                     long received = result instanceof PeerHttpClient.Answer answer
                             ? answer.body().bytes().length
                             : 0;
@@ -73,7 +91,7 @@ final class HttpEurekaTransport implements EurekaTransport {
 
     @Override
     public void read(PeerAddress from, Consumer<RegistryCopy> whenDone) {
-        download.start(URI.create(from.address() + "apps/"), headers(from), whenDone);
+        new RegistryDownload(client(), reading, environment.realLimit(RegistryDownload.HEAD_WITHIN)).start(URI.create(from.address() + "apps/"), headers(from), whenDone);
     }
 
     private Map<String, String> headers(PeerAddress to) {

@@ -34,27 +34,22 @@ import org.slf4j.LoggerFactory;
  * Reads the full registry of a Eureka server. The answer may have hundreds of megabytes, a tenth of that with gzip. It
  * is therefore parsed while it arrives, on a thread that blocks.
  */
-record RegistryDownload(PeerHttpClient client, Executor reading) {
+record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWithin) {
     private static final Logger log = LoggerFactory.getLogger(RegistryDownload.class);
 
     private static final Duration WITHIN = Duration.ofSeconds(60);
-    private static final Duration HEAD_WITHIN = Duration.ofSeconds(10);
+    static final Duration HEAD_WITHIN = Duration.ofSeconds(10);
     /** Limit for the body, before and after decompression; enough for about 300,000 instances. */
     private static final long MAX_BYTES = 512L << 20;
 
     void start(URI from, Map<String, String> headers, Consumer<RegistryCopy> whenDone) {
-        AtomicBoolean done = new AtomicBoolean();
-        Consumer<RegistryCopy> once = copy -> {
-            if (done.compareAndSet(false, true)) {
-                whenDone.accept(copy);
-            }
-        };
+        Consumer<RegistryCopy> once = PeerHttpClient.once(whenDone);
         try {
-            HttpRequest.Builder request = HttpRequest.newBuilder(from).timeout(HEAD_WITHIN);
+            HttpRequest.Builder request = HttpRequest.newBuilder(from).timeout(headWithin);
             headers.forEach(request::header);
             AtomicReference<@Nullable InputStream> open = new AtomicReference<>();
             CompletableFuture<HttpResponse<InputStream>> exchange =
-                    client.http().get().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+                    client.http().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             Loop.Timer cutOff = client.loop().after(WITHIN, () -> {
                 exchange.cancel(true);
                 close(open.get());

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
@@ -67,6 +68,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         see("#connection", "Live");
 
         list.remove("ops");
+        secured.pass(Duration.ofSeconds(10));
 
         see("#login .failure", "Your login has ended, or its secret was removed. Log in again.");
 
