@@ -2,6 +2,8 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.loop.ThreadLoop;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.protocol.Feature;
@@ -61,6 +63,7 @@ public final class WarmUp implements Feature {
 
     private final Duration duration;
     private final Load load;
+    private final Environment secondNode;
     /** Whether the node no longer waits for the warm-up. */
     private volatile boolean over;
 
@@ -68,12 +71,13 @@ public final class WarmUp implements Feature {
 
     /** @param duration the longest time that the node waits for it */
     public WarmUp(Duration duration) {
-        this(duration, Load.of(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        this(duration, Load.of(ManagementFactory.getRuntimeMXBean().getInputArguments()), new SystemEnvironment());
     }
 
-    WarmUp(Duration duration, Load load) {
+    WarmUp(Duration duration, Load load, Environment secondNode) {
         this.duration = duration;
         this.load = load;
+        this.secondNode = secondNode;
         this.over = duration.isZero();
     }
 
@@ -140,9 +144,9 @@ public final class WarmUp implements Feature {
     }
 
     private void run() {
-        try (Node node = new Node(Config.of(SETTINGS))) {
+        try (Node node = new Node(Config.of(SETTINGS), secondNode, Features.ALL)) {
             node.start();
-            try (WarmUpClient client = new WarmUpClient(node.port(), ANSWER_TIMEOUT)) {
+            try (WarmUpClient client = new WarmUpClient(node.port(), secondNode.realLimit(ANSWER_TIMEOUT))) {
                 int answered = 0;
                 for (int i = 0; i < load.rounds && goesOn(); i++) {
                     answered += client.sendRound(load.registrations);

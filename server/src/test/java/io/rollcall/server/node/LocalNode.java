@@ -12,7 +12,6 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.Environment.HttpTuning;
-import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.http.route.Route;
@@ -183,7 +182,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
                 Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings),
                 setup.inRealTime
                         ? new PatientEnvironment(setup.tuning)
-                        : new TestEnvironment(time, setup.heapBytes, setup.tuning, setup.onDisk ? null : store, setup.onlyVirtualTime),
+                        : new TestEnvironment(
+                                time,
+                                setup.heapBytes,
+                                setup.tuning,
+                                setup.onDisk ? null : store,
+                                setup.onlyVirtualTime),
                 features);
         budget = node.budget();
         replica = node.core().replica();

@@ -3,7 +3,6 @@ package io.rollcall.server.node;
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -14,6 +13,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.TlsMock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** A node whose only peer and only Eureka server are busy. */
 class ReadinessTest {
     @AutoClose("stop")
-    private final WireMockServer busy = new WireMockServer(options().dynamicPort());
+    private final WireMockServer busy = new WireMockServer(TlsMock.options());
 
     @TempDir
     Path folder = Path.of(".");

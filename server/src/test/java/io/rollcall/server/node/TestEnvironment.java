@@ -1,18 +1,11 @@
 package io.rollcall.server.node;
 
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerTransport;
-import io.rollcall.server.platform.Environment;
-import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -22,10 +15,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** An environment in virtual time. */
 final class TestEnvironment extends PatientEnvironment {
@@ -42,7 +39,11 @@ final class TestEnvironment extends PatientEnvironment {
     private volatile boolean closed;
 
     TestEnvironment(
-            VirtualTime time, long heapBytes, HttpTuning tuning, @Nullable PersistentStore store, boolean onlyVirtualTime) {
+            VirtualTime time,
+            long heapBytes,
+            HttpTuning tuning,
+            @Nullable PersistentStore store,
+            boolean onlyVirtualTime) {
         super(tuning);
         this.time = time;
         this.heapBytes = heapBytes;
@@ -59,8 +60,6 @@ final class TestEnvironment extends PatientEnvironment {
     public long nanos() {
         return time.nanos();
     }
-
-    
 
     @Override
     public long heapBytes() {
@@ -170,8 +169,6 @@ final class TestEnvironment extends PatientEnvironment {
         endings.add(pool::shutdown);
         return pool;
     }
-
-    
 
     @Override
     public PersistentStore store(Supplier<PersistentStore> raft) {

@@ -236,9 +236,13 @@ public final class VirtualTime implements InstantSource {
             synchronized (this) {
                 for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                     runsTask.set(true);
- try { task.run(); } catch (RuntimeException | Error failure) {
+                    try {
+                        task.run();
+                    } catch (RuntimeException | Error failure) {
                         log.error("a task failed", failure);
-                    } finally { endTask(); }
+                    } finally {
+                        endTask();
+                    }
                 }
             }
             return true;
@@ -260,9 +264,10 @@ public final class VirtualTime implements InstantSource {
         public void close() {
             closed = true;
             loops.remove(this);
-            thread.close(); dropTasks();
- // The running task may wait for a loop that is closed. It must not stop the clock of other nodes.
- endTask();
+            thread.close();
+            dropTasks();
+            // The running task may wait for a loop that is closed. It must not stop the clock of other nodes.
+            endTask();
         }
     }
 }

@@ -16,8 +16,12 @@ import org.junit.jupiter.api.Test;
 /** A node that warms up before it is ready: how long that takes, and that nothing is left of it. */
 class WarmUpTest {
 
-    private static LocalNode start(WarmUp warmUp) {
-        return LocalNode.with().feature(warmUp).start();
+    private static WarmUp warmUp(Duration longest, WarmUp.Load load) {
+        return new WarmUp(longest, load, new PatientEnvironment(LocalNode.PATIENT));
+    }
+
+    private static LocalNode start(Duration longest, WarmUp.Load load) {
+        return LocalNode.with().feature(warmUp(longest, load)).start();
     }
 
     private static boolean warmsUp() {
@@ -27,7 +31,7 @@ class WarmUpTest {
 
     @Test
     void a_node_answers_while_it_warms_up_and_says_that_it_is_not_ready_yet() {
-        try (LocalNode node = start(new WarmUp(Duration.ofSeconds(3), WarmUp.Load.BOTH_COMPILERS))) {
+        try (LocalNode node = start(Duration.ofSeconds(3), WarmUp.Load.BOTH_COMPILERS)) {
             HttpAnswer ready = node.get("/health/ready");
 
             assertThat(ready.status()).isEqualTo(503);
@@ -41,7 +45,7 @@ class WarmUpTest {
     @Test
     void it_ends_early_once_the_first_compiler_has_compiled_everything() {
         Duration longest = Duration.ofMinutes(10);
-        try (LocalNode node = start(new WarmUp(longest, WarmUp.Load.FIRST_COMPILER))) {
+        try (LocalNode node = start(longest, WarmUp.Load.FIRST_COMPILER)) {
             Eventually.until(() -> node.get("/health/ready").status() == 200);
         }
     }
@@ -57,7 +61,7 @@ class WarmUpTest {
         ManualLoop clock = new ManualLoop();
         AtomicBoolean hasRegistry = new AtomicBoolean();
         Eventually.until(() -> !warmsUp());
-        WarmUp warmUp = new WarmUp(Duration.ofSeconds(2), WarmUp.Load.FIRST_COMPILER);
+        WarmUp warmUp = warmUp(Duration.ofSeconds(2), new WarmUp.Load(Integer.MAX_VALUE, 1, true));
         try {
             warmUp.start(clock, hasRegistry::get);
 
@@ -78,7 +82,7 @@ class WarmUpTest {
 
     @Test
     void nothing_of_it_is_in_the_registry_nor_on_the_disk() {
-        try (LocalNode node = start(new WarmUp(Duration.ofSeconds(2), new WarmUp.Load(10, 1, true)))) {
+        try (LocalNode node = start(Duration.ofSeconds(2), new WarmUp.Load(10, 1, true))) {
             Eventually.until(() -> node.get("/health/ready").status() == 200 && !warmsUp());
 
             assertThat(node.get("/api/v1/applications").text())
@@ -91,14 +95,14 @@ class WarmUpTest {
 
     @Test
     void a_node_without_one_is_ready_at_once() {
-        try (LocalNode node = start(new WarmUp(Duration.ZERO))) {
+        try (LocalNode node = start(Duration.ZERO, WarmUp.Load.BOTH_COMPILERS)) {
             node.get("/health/ready").expect(200);
         }
     }
 
     @Test
     void a_node_that_is_closed_ends_its_warm_up() {
-        LocalNode node = start(new WarmUp(Duration.ofSeconds(25), WarmUp.Load.BOTH_COMPILERS));
+        LocalNode node = start(Duration.ofSeconds(25), WarmUp.Load.BOTH_COMPILERS);
         assertThat(warmsUp()).isTrue();
         node.close();
 
@@ -108,7 +112,7 @@ class WarmUpTest {
     @Test
     void the_node_answers_every_round_of_its_requests() throws IOException {
         try (LocalNode node = new LocalNode()) {
-            try (WarmUpClient client = new WarmUpClient(node.port(), Duration.ofMinutes(1))) {
+            try (WarmUpClient client = new WarmUpClient(node.port(), Eventually.PATIENCE)) {
                 int answered = 0;
                 for (int i = 0; i < 200; i++) {
                     answered += client.sendRound(2);

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
+import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.system.clients.spring.SpringClient;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,29 +27,46 @@ class JarIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        cluster = new ProcessCluster(folder).persistent().start();
+        cluster = new ProcessCluster(folder)
+                .persistent()
+                .with("start.warm-up=0s", "limits.body-time=5m")
+                .start();
     }
 
     private static void awaitEverywhere(String id, boolean isShown) {
-        cluster.nodes.forEach(node -> Eventually.asserted(
-                () -> assertThat(node.shows(id)).as("%s at %s", id, node).isEqualTo(isShown)));
+        cluster.nodes.forEach(
+                node -> Eventually.asserted(() -> assertThat(node.instances().map(ids -> ids.contains(id)))
+                        .as("%s at %s", id, node)
+                        .contains(isShown)));
+    }
+
+    /** Returns the status of the first answer. A node closes a connection that a stalled client leaves unused. */
+    private static int status(ShowsInstances node, String method, String path, String json) {
+        return Eventually.present("an answer", () -> Optional.of(
+                        node.trySend(method, path, json, Eventually.PATIENCE).status())
+                .filter(status -> status != 0));
     }
 
     @Test
     void a_registration_and_a_cancel_reach_all_nodes() {
         FleetInstance instance = FleetInstance.of("replicated", LEASE);
 
-        assertThat(instance.register(cluster.a)).isEqualTo(204);
+        assertThat(status(cluster.a, "POST", "/eureka/apps/FLEET", instance.json()))
+                .isEqualTo(204);
         awaitEverywhere(instance.id(), true);
-        assertThat(instance.renew(cluster.b)).isEqualTo(200);
+        assertThat(status(cluster.b, "PUT", instance.path() + "?status=UP&lastDirtyTimestamp=" + instance.dirty(), ""))
+                .isEqualTo(200);
 
-        assertThat(instance.cancel(cluster.c)).isEqualTo(200);
+        assertThat(status(cluster.c, "DELETE", instance.path(), "")).isEqualTo(200);
         awaitEverywhere(instance.id(), false);
     }
 
     @Test
     void a_spring_application_registers_finds_an_instance_of_another_node_and_cancels() {
-        cluster.b.post("/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "o-1")).expect(204);
+        InstanceBody orders =
+                InstanceBody.up("ORDERS", "o-1").with("leaseInfo", Map.of("durationInSecs", LEASE.toSeconds()));
+        assertThat(status(cluster.b, "POST", "/eureka/apps/ORDERS", orders.json()))
+                .isEqualTo(204);
 
         try (SpringClient shop =
                 SpringClient.start(cluster.a.serviceUrl(), "shop", SpringClient.Transport.REST_TEMPLATE)) {

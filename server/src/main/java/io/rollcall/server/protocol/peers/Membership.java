@@ -127,7 +127,8 @@ final class Membership implements Feature.Part, Peers {
                     whenDone.accept(new PeerReply.Failed("this node has no --cluster-secret-file"));
         }
         Executor io = environment.threads("peer-io", 2);
-        HttpClient.Builder http = PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
+        HttpClient.Builder http =
+                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
         tls.outgoing().ifPresent(http::sslContext);
         return new HttpPeerTransport(
                 new PeerHttpClient(http.build(), io, loop),

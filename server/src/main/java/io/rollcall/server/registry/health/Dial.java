@@ -45,7 +45,7 @@ final class Dial implements Runnable {
     private final Consumer<CheckResult> whenDone;
     private final long started;
     private final AtomicBoolean ended = new AtomicBoolean();
-    private final Socket socket = new Socket(Proxy.NO_PROXY);
+    final Socket socket = new Socket(Proxy.NO_PROXY);
     private volatile Loop.@Nullable Timer timeout;
     private volatile String timeoutMessage = "it did not accept a connection within ";
 

@@ -84,17 +84,20 @@ public record LedgerEntry(String id, int number) {
 
     /** Waits until all nodes have applied the same changes and list the same entries, and returns these. */
     public static Map<String, LedgerEntry> awaitEqual(List<? extends ShowsInstances> nodes) {
+        Map<String, LedgerEntry> equal = new TreeMap<>();
         Eventually.asserted(() -> {
             assertThat(nodes.stream()
                             .map(node -> node.read("/api/v1/raft").path("seq"))
                             .distinct())
                     .as("applied changes")
                     .hasSize(1);
+            Map<String, LedgerEntry> first = shown(nodes.get(0));
             for (ShowsInstances node : nodes) {
-                assertThat(shown(node)).as("entries at " + node).isNotNull().isEqualTo(shown(nodes.get(0)));
+                assertThat(shown(node)).as("entries at " + node).isNotNull().isEqualTo(first);
             }
+            equal.putAll(Objects.requireNonNull(first));
         });
-        return Objects.requireNonNull(shown(nodes.get(0)));
+        return equal;
     }
 
     /**

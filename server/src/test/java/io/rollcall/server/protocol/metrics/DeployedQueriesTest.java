@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.JsonText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the alerts and the dashboard in {@code deploy}. */
@@ -83,15 +83,17 @@ class DeployedQueriesTest {
     }
 
     @Test
-    @Timeout(120)
     void each_query_names_metrics_and_labels_that_a_node_of_a_cluster_has(@TempDir Path folder) throws Exception {
         List<String> queries = queries();
         assertThat(queries)
                 .hasSizeGreaterThan(30)
                 .allMatch(query -> query.startsWith(UP) || METRIC.matcher(query).find());
         try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
-            cluster.use();
-            Eventually.asserted(() -> {
+            cluster.a.persist(Instances.up("DB", "db-1"));
+            String since = cluster.a.json("/api/v1/watch").path("token").asText();
+            cluster.a.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
+            cluster.a.getJson("/api/v1/watch?since=" + since).expect(200);
+            cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = cluster.labels();
                 assertThat(queries)
                         .allSatisfy(query ->

@@ -4,25 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.Instances;
-import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scrapes nodes as Prometheus does. */
-@Timeout(120)
 class MetricsTest {
     /** What Prometheus 2.42 sends. */
     private static final String PROMETHEUS_ACCEPTS = "application/openmetrics-text;version=1.0.0,"
@@ -169,13 +165,12 @@ class MetricsTest {
 
     @Test
     void two_nodes_of_a_cluster_have_metrics_that_promtool_accepts() throws IOException {
-        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
-        int port = Ports.free();
-        try (LocalNode a = LocalNode.inRealTime("name=a", secret, "peers=http://127.0.0.1:" + port);
-                LocalNode b = LocalNode.inRealTime("name=b", secret, "port=" + port, "peers=" + a.url())) {
+        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
+            LocalNode a = cluster.a;
+            LocalNode b = cluster.b;
             b.register(Instances.up("SHOP", "s-1"));
-            Eventually.until(() -> a.find("SHOP", "s-1") != null);
-            Eventually.asserted(() -> {
+            cluster.time.passUntil(() -> a.find("SHOP", "s-1") != null);
+            cluster.time.passUntilAsserted(() -> {
                 ScrapedPage page = ScrapedPage.of(b);
                 assertThat(page.sum("registry_replication_link_up", "peer", a.url()))
                         .isEqualTo(1);

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.testkit.Eventually;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,7 @@ class RefusalMetricsTest {
     @Test
     void a_refused_caller_counts_by_reason_and_a_reader_may_scrape() {
         Path access = new AccessList(folder).add("prometheus", "read").path();
-        try (LocalNode node = LocalNode.inRealTime("access.file=" + access)) {
+        try (LocalNode node = new LocalNode("access.file=" + access)) {
             node.get("/metrics").expect(401);
             node.put("/eureka/apps/SHOP/s-1", "Authorization", AccessList.basic("prometheus"))
                     .expect(403);
@@ -112,8 +114,10 @@ class RefusalMetricsTest {
     void the_end_of_the_certificate_is_exact_to_the_day() throws IOException, GeneralSecurityException {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         TestIdentity identity = authority.issue("node", "ip:127.0.0.1", 10);
-        try (LocalNode node = LocalNode.inRealTime(
-                "tls.key-file=" + identity.key(), "tls.certificates-file=" + identity.certificate())) {
+        try (LocalNode node = LocalNode.with(
+                        "tls.key-file=" + identity.key(), "tls.certificates-file=" + identity.certificate())
+                .on(new VirtualTime(Instant.now()))
+                .start()) {
             HttpTarget secure = authority.at(node.port());
 
             assertThat(ScrapedPage.of(secure).sum("registry_tls_certificate_expiry_seconds", "use", "server"))

@@ -4,38 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
-import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the replication metrics of two nodes with the requests of a client. */
-@Timeout(120)
 class ReplicationMetricsTest {
     private static final String RENEWALS = "registry_renewals_total";
     private static final String INSTANCE = "/eureka/apps/SHOP/s-1";
 
-    private final VirtualTime time = new VirtualTime();
-
     @Test
-    @SuppressWarnings("try") // Node a stops before the test ends.
     void each_write_and_renewal_counts_where_it_arrives_until_the_peer_is_gone(@TempDir Path folder) {
-        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
-        int port = Ports.free();
-        try (LocalNode a = LocalNode.with("name=a", secret, "sync.timeout=1s", "peers=http://127.0.0.1:" + port)
-                        .on(time)
-                        .start();
-                LocalNode b = LocalNode.with("name=b", secret, "port=" + port, "peers=" + a.url())
-                        .on(time)
-                        .start()) {
-            for (LocalNode node : List.of(a, b)) {
-                time.passUntil(() -> ScrapedPage.of(node).sum("registry_replication_link_up") == 1);
-            }
+        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
+            VirtualTime time = cluster.time;
+            LocalNode a = cluster.a;
+            LocalNode b = cluster.b;
             a.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
             time.passUntil(() -> b.get(INSTANCE).status() == 200);
             b.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);

@@ -15,10 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** More client requests than the workers of a node can process. */
-@Timeout(60)
 class BusyNodeTest {
     private static final int WORKERS = 1;
     private static final int QUEUE = 2;

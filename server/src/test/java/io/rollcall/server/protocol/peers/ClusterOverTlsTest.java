@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
@@ -39,7 +40,7 @@ class ClusterOverTlsTest {
 
     /** @param peer how each node names its peers, without the port */
     private List<HttpTarget> start(int count, TestIdentity identity, Path trusted, String peer) throws Exception {
-        Path secret = Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
+        Path secret = RollcallProcess.secretFile(folder);
         List<Integer> ports = Ports.free(count);
         String peers = ports.stream().map(port -> peer + port).collect(Collectors.joining(","));
         List<HttpTarget> targets = new ArrayList<>();

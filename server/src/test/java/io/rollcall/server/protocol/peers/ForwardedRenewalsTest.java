@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static io.rollcall.server.protocol.peers.OddCluster.DIRTY;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
@@ -53,11 +54,10 @@ class ForwardedRenewalsTest {
     @BeforeEach
     void settle() {
         nodes.behave();
-        nodes.signing.messages.clear();
         nodes.settle();
         before = nodes.counters();
         failuresBefore = nodes.failures(PeerRequest.Kind.FORWARD);
-        id = "shop-" + ++tests;
+        id = "shop-" + ++tests + "x";
     }
 
     private long counted(String name) {
@@ -101,6 +101,7 @@ class ForwardedRenewalsTest {
         assertThat(nodes.isHome(nodes.node, id)).isFalse();
         assertThat(nodes.signing.messages)
                 .filteredOn(message -> message.kind() == PeerRequest.Kind.FORWARD)
+                .filteredOn(message -> new String(message.bytes(), ISO_8859_1).contains(id))
                 .hasSize(1);
         assertThat(nodes.oddRecord(id).version().epoch()).isZero();
     }

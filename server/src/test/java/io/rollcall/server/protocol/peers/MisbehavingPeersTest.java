@@ -4,18 +4,18 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static io.rollcall.server.protocol.peers.Sender.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
-import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.PeerRequest;
+import io.rollcall.server.process.Wiretap;
 import io.rollcall.server.registry.health.OddServer;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TlsMock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +36,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MisbehavingPeersTest {
     private static final String BATCH = PeerHeaders.BASE + "batch";
 
+    /** The peer answers without a stub once this is complete. */
+    private static volatile CompletableFuture<byte[]> usualAnswer = new CompletableFuture<>();
+
     private static final SigningPeer peer =
-            new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> bytes("yes"));
+            new SigningPeer(ClusterSecret.of(Sender.SECRET), (kind, message) -> usualAnswer.join());
 
     @AutoClose("stop")
-    private static final WireMockServer server = new WireMockServer(
-            wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(peer));
+    private static final WireMockServer server =
+            new WireMockServer(TlsMock.options().extensions(peer));
 
     @AutoClose
     private static final Receiver healthy = new Receiver((kind, message) -> bytes("healthy"));
@@ -58,37 +61,34 @@ class MisbehavingPeersTest {
     void reset() {
         server.resetAll();
         peer.messages.clear();
+        usualAnswer = CompletableFuture.completedFuture(bytes("yes"));
     }
 
     private void answers(ResponseDefinitionBuilder answer) {
         server.stubFor(post(urlEqualTo(BATCH)).willReturn(answer));
     }
 
-    private PeerAddress there() {
-        return Sender.at(server.port());
-    }
-
     /** Sends to the peer under test, and meanwhile to a healthy one. */
     private PeerReply send() {
-        CompletableFuture<PeerReply> outcome = begin();
+        CompletableFuture<PeerReply> outcome = begin(server.port());
         for (int i = 0; i < 5; i++) {
             assertThat(sender.send(healthy.port(), "hi")).isInstanceOf(PeerReply.Answered.class);
         }
         return Sender.await(outcome);
     }
 
-    private CompletableFuture<PeerReply> begin() {
-        return sender.begin(there(), PeerRequest.Kind.BATCH, bytes("hi"));
+    private CompletableFuture<PeerReply> begin(int port) {
+        return sender.begin(Sender.at(port), PeerRequest.Kind.BATCH, bytes("hi"));
     }
 
-    /** Lets the time of a request run out once it has reached the peer. */
-    private void assertTimesOut(CompletableFuture<PeerReply> reply) {
+    /** Sends a request, and lets all but a millisecond of its time pass once it has reached the peer. */
+    private CompletableFuture<PeerReply> almostTimeOut(int port) {
+        CompletableFuture<PeerReply> reply = begin(port);
         Eventually.until(() -> !peer.messages.isEmpty());
         assertThat(sender.send(healthy.port(), "hi")).isInstanceOf(PeerReply.Answered.class);
         sender.time.pass(Duration.ofMillis(1_999));
         assertThat(reply).isNotDone();
-        sender.time.pass(Duration.ofMillis(1));
-        Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
+        return reply;
     }
 
     private void assertFailed(String... words) {
@@ -153,25 +153,27 @@ class MisbehavingPeersTest {
         assertFailed(String.valueOf(status));
     }
 
-    @Test
-    void a_missing_answer_times_out_and_delays_no_other_peer() {
-        answers(aResponse().withFixedDelay(120_000).withBody("yes"));
+    @ParameterizedTest
+    @EnumSource(names = {"SILENT", "UNFINISHED"})
+    void a_missing_or_unfinished_answer_times_out_and_delays_no_other_peer(Misbehaviour misbehaviour) {
+        answers(misbehaviour.answer());
+        try (Wiretap link = Misbehaviour.link(server.port())) {
+            CompletableFuture<PeerReply> reply = almostTimeOut(link.port());
 
-        assertTimesOut(begin());
-    }
+            sender.time.pass(Duration.ofMillis(1));
 
-    @Test
-    void a_slow_answer_times_out_even_without_a_long_pause() {
-        answers(aResponse().withChunkedDribbleDelay(60, 120_000).withBody("yes".repeat(100)));
-
-        assertTimesOut(begin());
+            Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
+        }
     }
 
     @Test
     void a_slow_answer_within_the_timeout_is_accepted() {
-        answers(aResponse().withChunkedDribbleDelay(5, 200).withBody("yes".repeat(100)));
+        usualAnswer = new CompletableFuture<>();
+        CompletableFuture<PeerReply> reply = almostTimeOut(server.port());
 
-        assertThat(send()).isInstanceOf(PeerReply.Answered.class);
+        usualAnswer.complete(bytes("yes"));
+
+        assertThat(Sender.await(reply)).isInstanceOf(PeerReply.Answered.class);
     }
 
     @ParameterizedTest
@@ -184,10 +186,12 @@ class MisbehavingPeersTest {
 
     @Test
     void an_answer_above_the_size_limit_is_not_read() {
-        answers(aResponse().withBody(new byte[Sender.MOST_ANSWER_BYTES + 1]));
+        byte[] body = new byte[Sender.MOST_ANSWER_BYTES + 1];
+        answers(aResponse().withHeader("Content-Length", "" + body.length).withBody(body));
         assertFailed("more than " + Sender.MOST_ANSWER_BYTES + " bytes");
 
-        answers(aResponse().withChunkedDribbleDelay(2, 10).withBody(new byte[Sender.MOST_ANSWER_BYTES + 1]));
+        // Without that header, WireMock sends chunks.
+        answers(aResponse().withBody(body));
         assertFailed("more than " + Sender.MOST_ANSWER_BYTES + " bytes");
     }
 
@@ -219,7 +223,7 @@ class MisbehavingPeersTest {
                 "",
             })
     void a_truncated_answer_is_a_failure(String answer) throws Exception {
-        try (OddServer brief = new OddServer((in, out, closing) -> {
+        try (OddServer brief = new OddServer((in, out) -> {
             // The request arrives in one piece. Unread bytes would turn the close into a reset.
             if (in.read(new byte[65_536]) > 0) {
                 out.write(bytes(answer));
@@ -259,7 +263,7 @@ class MisbehavingPeersTest {
         answers(aResponse().withFault(Fault.RANDOM_DATA_THEN_CLOSE));
         List<CompletableFuture<PeerReply>> replies = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            replies.add(sender.begin(there(), PeerRequest.Kind.BATCH, bytes("m" + i)));
+            replies.add(begin(server.port()));
         }
         replies.forEach(Sender::await);
 

@@ -5,53 +5,51 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class NumberWindowTest {
-    private final NumberWindow window = new NumberWindow();
+    private static final long WIDTH = NumberWindow.WIDTH;
 
-    @Test
-    void a_number_can_be_used_once() {
-        assertThat(window.take(1)).isTrue();
-        assertThat(window.take(1)).isFalse();
-        assertThat(window.take(3)).isTrue();
-        assertThat(window.take(2)).isTrue();
-        assertThat(window.take(3)).isFalse();
-        assertThat(window.take(2)).isFalse();
+    static Stream<Arguments> sequences() {
+        return Stream.of(
+                sequence("a number can be used once", "+-++--", 1, 1, 3, 2, 3, 2),
+                sequence(
+                        "the window ends at its oldest number",
+                        "+-+-",
+                        5_000,
+                        5_000 - WIDTH,
+                        5_001 - WIDTH,
+                        5_001 - WIDTH),
+                sequence(
+                        "a number stays used when the window moves on",
+                        "++-+-+",
+                        10,
+                        9 + WIDTH,
+                        10,
+                        10 + WIDTH,
+                        10,
+                        11),
+                sequence("skipped numbers can be used later", "+++", 1, 1 + 10 * WIDTH, 10 * WIDTH),
+                sequence("zero and negative numbers are refused", "---", 0, -1, Long.MIN_VALUE));
     }
 
-    @Test
-    void the_oldest_number_in_the_window_is_accepted_and_the_one_before_is_not() {
-        long newest = 5_000;
-        assertThat(window.take(newest)).isTrue();
-
-        assertThat(window.take(newest - NumberWindow.WIDTH)).isFalse();
-        assertThat(window.take(newest - NumberWindow.WIDTH + 1)).isTrue();
-        assertThat(window.take(newest - NumberWindow.WIDTH + 1)).isFalse();
+    /** @param results a plus for each number that is accepted, and a minus for each that is refused */
+    private static Arguments sequence(String name, String results, long... numbers) {
+        return Arguments.argumentSet(name, results, numbers);
     }
 
-    @Test
-    void a_number_stays_used_when_the_window_moves_on_by_its_width() {
-        assertThat(window.take(10)).isTrue();
-        assertThat(window.take(10 + NumberWindow.WIDTH - 1)).isTrue();
-        assertThat(window.take(10)).isFalse();
-        assertThat(window.take(10 + NumberWindow.WIDTH)).isTrue();
-        assertThat(window.take(10)).isFalse();
-        assertThat(window.take(11)).isTrue();
-    }
+    @ParameterizedTest
+    @MethodSource("sequences")
+    void only_unused_numbers_in_the_window_are_accepted(String results, long[] numbers) {
+        NumberWindow window = new NumberWindow();
 
-    @Test
-    void skipped_numbers_can_be_used_later() {
-        assertThat(window.take(1)).isTrue();
-        assertThat(window.take(1 + 10L * NumberWindow.WIDTH)).isTrue();
-        assertThat(window.take(10L * NumberWindow.WIDTH)).isTrue();
-    }
-
-    @Test
-    void zero_and_negative_numbers_are_refused() {
-        assertThat(window.take(0)).isFalse();
-        assertThat(window.take(-1)).isFalse();
-        assertThat(window.take(Long.MIN_VALUE)).isFalse();
+        assertThat(LongStream.of(numbers).mapToObj(number -> window.take(number) ? "+" : "-"))
+                .containsExactly(results.split(""));
     }
 
     @Test

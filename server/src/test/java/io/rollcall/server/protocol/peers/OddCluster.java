@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.peers;
 
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -27,17 +26,17 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,7 @@ public final class OddCluster implements AutoCloseable {
     private final Wiretap fromOdd = new Wiretap(0);
     public final VirtualTime time = new VirtualTime();
     private final VirtualTime.VirtualLoop loop = time.loop("odd");
-    private final ExecutorService io = Executors.newFixedThreadPool(2);
+    private final Wiretap toOdd = Misbehaviour.link(0);
     private final PeerReplicator oddReplicator;
     public final Replica odd;
     public final SigningPeer signing;
@@ -73,7 +72,7 @@ public final class OddCluster implements AutoCloseable {
                 new DigestKey(3, 4),
                 change -> {});
         PeerTransport transport = new HttpPeerTransport(
-                Sender.client(io, loop), secret, odd::self, new SecureRandom(), HttpPeerTransport.MAX_ANSWER_BYTES);
+                Sender.client(loop), secret, odd::self, new SecureRandom(), HttpPeerTransport.MAX_ANSWER_BYTES);
         oddReplicator = new PeerReplicator(
                 odd,
                 sending.apply(time.waitingFor(transport)),
@@ -83,9 +82,9 @@ public final class OddCluster implements AutoCloseable {
                 query -> new PeerAnswer.Watching(PeerAnswer.Watching.State.NOT_READY, 0, 0, 0, Duration.ZERO),
                 nanos -> {});
         signing = new SigningPeer(secret, oddReplicator::answer);
-        mock = new WireMockServer(
-                wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(signing));
+        mock = new WireMockServer(TlsMock.options().extensions(signing));
         mock.start();
+        toOdd.leadTo(mock.port());
         healthy = start("healthy", secretFile, toNode, toHealthy);
         node = start("n", secretFile, toHealthy, toNode);
         fromOdd.leadTo(node.port());
@@ -101,7 +100,7 @@ public final class OddCluster implements AutoCloseable {
                         "name=" + name,
                         "sync.timeout=2s",
                         "cluster-secret-file=" + secretFile,
-                        "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + mock.port())
+                        "peers=http://127.0.0.1:" + other.port() + ",http://127.0.0.1:" + toOdd.port())
                 .on(time)
                 .start();
         own.leadTo(started.port());
@@ -148,7 +147,7 @@ public final class OddCluster implements AutoCloseable {
     /** Returns node n's report about its link to the odd node. */
     public JsonNode oddLink() {
         for (JsonNode peer : cluster(node).path("peers")) {
-            if (peer.path("address").asText().endsWith(":" + mock.port())) {
+            if (peer.path("address").asText().endsWith(":" + toOdd.port())) {
                 return peer;
             }
         }
@@ -231,7 +230,7 @@ public final class OddCluster implements AutoCloseable {
     /** Lets the odd node answer a route incorrectly. */
     void misbehave(String path, Misbehaviour misbehaviour) {
         mock.stubFor(WireMock.post(path).willReturn(misbehaviour.answer()));
-        time.expectNoAnswer(url -> misbehaviour.takesLong() && url.endsWith(":" + mock.port() + path));
+        time.expectNoAnswer(url -> misbehaviour.takesLong() && url.endsWith(":" + toOdd.port() + path));
     }
 
     void behave() {
@@ -246,9 +245,6 @@ public final class OddCluster implements AutoCloseable {
         healthy.close();
         mock.stop();
         loop.close();
-        io.shutdown();
-        toNode.close();
-        toHealthy.close();
-        fromOdd.close();
+        List.of(toNode, toHealthy, toOdd, fromOdd).forEach(Wiretap::close);
     }
 }

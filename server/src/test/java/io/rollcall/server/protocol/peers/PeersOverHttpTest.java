@@ -38,26 +38,19 @@ class PeersOverHttpTest {
     @AutoClose
     private static final Receiver shared = new Receiver(PeersOverHttpTest::echo);
 
+    @AutoClose
     private final Sender sender = new Sender();
-    /** The receiver of a test that needs other settings. */
-    private @Nullable Receiver running;
 
-    private @Nullable Wiretap listening;
+    /** A link to the receiver that a test can observe and modify. */
+    @AutoClose
+    private final Wiretap wire = new Wiretap(shared.port());
 
+    private Receiver receiver = shared;
+
+    /** Starts a receiver for a test that needs other settings. */
     private void start(@Nullable ClusterSecret secret, Map<String, String> settings) {
-        running = new Receiver(secret, settings, PeersOverHttpTest::echo);
-    }
-
-    private Receiver receiver() {
-        return running == null ? shared : running;
-    }
-
-    /** Returns a connection to the receiver that the test can observe and modify. */
-    private Wiretap wire() {
-        if (listening == null) {
-            listening = new Wiretap(receiver().port());
-        }
-        return listening;
+        receiver = new Receiver(secret, settings, PeersOverHttpTest::echo);
+        wire.leadTo(receiver.port());
     }
 
     private static byte[] echo(PeerRequest.Kind kind, byte[] message) throws MalformedMessageException {
@@ -75,18 +68,14 @@ class PeersOverHttpTest {
     @AfterEach
     void stop() {
         asked.clear();
-        sender.close();
-        if (listening != null) {
-            listening.close();
-        }
-        if (running != null) {
-            running.close();
+        if (receiver != shared) {
+            receiver.close();
         }
     }
 
     /** Sends a request to the receiver, byte for byte. */
     private HttpAnswer ask(String request) throws IOException {
-        return HttpConnection.exchange(receiver().port(), bytes(request));
+        return HttpConnection.exchange(receiver.port(), bytes(request));
     }
 
     /** Returns bytes that cannot be compressed. */
@@ -105,7 +94,7 @@ class PeersOverHttpTest {
     @ParameterizedTest
     @EnumSource(PeerRequest.Kind.class)
     void a_message_is_answered(PeerRequest.Kind kind) {
-        PeerAddress peer = Sender.at(receiver().port());
+        PeerAddress peer = Sender.at(receiver.port());
 
         assertAnswered(sender.send(peer, kind, "hi"), kind.path() + " says hi");
         assertAnswered(sender.send(new PeerAddress(peer.address() + "/"), kind, ""), kind.path() + " says ");
@@ -116,28 +105,28 @@ class PeersOverHttpTest {
         start(SECRET, Map.of());
         List<CompletableFuture<PeerReply>> replies = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            replies.add(sender.begin(Sender.at(receiver().port()), PeerRequest.Kind.BATCH, bytes("m" + i)));
+            replies.add(sender.begin(Sender.at(receiver.port()), PeerRequest.Kind.BATCH, bytes("m" + i)));
         }
 
         for (int i = 0; i < 100; i++) {
             assertAnswered(Sender.await(replies.get(i)), "batch says m" + i);
         }
         assertThat(sender.told).hasValue(100);
-        assertThat(receiver().gate).isNotNull().satisfies(gate -> assertThat(gate.counters())
+        assertThat(receiver.gate).isNotNull().satisfies(gate -> assertThat(gate.counters())
                 .containsEntry("peer-sessions-opened", 1L));
     }
 
     @Test
     void one_small_message_each_way_a_second_stays_far_below_the_budget() {
-        PeerAddress peer = Sender.at(wire().port());
+        PeerAddress peer = Sender.at(wire.port());
         sender.send(peer, PeerRequest.Kind.BATCH, "hello first");
-        wire().heardThere();
-        wire().heardBack();
+        wire.heardThere();
+        wire.heardBack();
 
         sender.send(peer, PeerRequest.Kind.BATCH, "x".repeat(100));
 
-        String there = wire().heardThere();
-        String back = wire().heardBack();
+        String there = wire.heardThere();
+        String back = wire.heardBack();
         assertThat(there).startsWith("POST /replication/v1/batch HTTP/1.1\r\n");
         assertThat(there).contains("X-Replication: true\r\n", "x-netflix-discovery-replication: true\r\n");
         assertThat(there).contains("X-Rollcall-Node: " + Sender.SELF + "\r\n");
@@ -149,12 +138,12 @@ class PeersOverHttpTest {
     @Test
     void long_messages_and_answers_are_compressed() {
         String text = "statement of an instance; ".repeat(10_000);
-        PeerAddress peer = Sender.at(wire().port());
+        PeerAddress peer = Sender.at(wire.port());
 
         assertAnswered(sender.send(peer, PeerRequest.Kind.BATCH, text), "batch says " + text);
 
-        String there = wire().heardThere();
-        String back = wire().heardBack();
+        String there = wire.heardThere();
+        String back = wire.heardBack();
         assertThat(there).contains("Content-Encoding: gzip");
         assertThat(back).contains("Content-Encoding: gzip");
         assertThat(there.length() + back.length()).isLessThan(20_000);
@@ -164,32 +153,31 @@ class PeersOverHttpTest {
     void incompressible_messages_are_sent_uncompressed() {
         byte[] noise = noise(5_000);
 
-        Sender.await(sender.begin(Sender.at(wire().port()), PeerRequest.Kind.BATCH, noise));
+        Sender.await(sender.begin(Sender.at(wire.port()), PeerRequest.Kind.BATCH, noise));
 
-        assertThat(wire().heardThere()).doesNotContain("Content-Encoding");
+        assertThat(wire.heardThere()).doesNotContain("Content-Encoding");
     }
 
     @Test
     void a_restarted_peer_gets_a_new_session_without_a_failed_request() {
         // The sender keeps no connection, because a request could still use one that the restart has closed.
-        wire().changeBack(text -> text.replaceFirst("^(HTTP/1.1 .*\r\n)", "$1Connection: close\r\n"));
-        assertAnswered(sender.send(wire().port(), "one"), "batch says one");
+        wire.changeBack(text -> text.replaceFirst("^(HTTP/1.1 .*\r\n)", "$1Connection: close\r\n"));
+        assertAnswered(sender.send(wire.port(), "one"), "batch says one");
         start(SECRET, Map.of());
-        wire().leadTo(receiver().port());
 
-        assertAnswered(sender.send(wire().port(), "two"), "batch says two");
-        assertThat(receiver().refused(PeerRefusal.SESSION)).isEqualTo(1);
+        assertAnswered(sender.send(wire.port(), "two"), "batch says two");
+        assertThat(receiver.refused(PeerRefusal.SESSION)).isEqualTo(1);
     }
 
     @Test
     void the_message_distinguishes_a_wrong_secret_from_a_peer_that_is_down() {
         start(ClusterSecret.of("another secret of the same length, or so"), Map.of());
 
-        assertFailed(sender.send(receiver().port(), "hi"), "does not accept our secret", "--cluster-secret-file");
+        assertFailed(sender.send(receiver.port(), "hi"), "does not accept our secret", "--cluster-secret-file");
 
-        assertThat(receiver().refused(PeerRefusal.SECRET)).isEqualTo(1);
+        assertThat(receiver.refused(PeerRefusal.SECRET)).isEqualTo(1);
         assertThat(asked).isEmpty();
-        assertFailed(sender.send(Ports.free(), "hi"), "cannot connect");
+        assertFailed(sender.send(Ports.refusing(), "hi"), "cannot connect");
     }
 
     @Test
@@ -217,17 +205,15 @@ class PeersOverHttpTest {
     void a_node_without_a_cluster_refuses_peers() {
         start(null, Map.of());
 
-        assertFailed(sender.send(receiver().port(), "hi"), "takes part in no cluster (403)");
+        assertFailed(sender.send(receiver.port(), "hi"), "takes part in no cluster (403)");
     }
 
     @Test
     void errors_of_the_receiver_are_reported_in_signed_answers() {
         assertFailed(
-                sender.send(receiver().port(), "garbage"),
-                "cannot read the request (400)",
-                "It says: this is?no batch");
-        assertFailed(sender.send(receiver().port(), "fault"), "it failed (500)", "its log has the details");
-        assertAnswered(sender.send(receiver().port(), "and on"), "batch says and on");
+                sender.send(receiver.port(), "garbage"), "cannot read the request (400)", "It says: this is?no batch");
+        assertFailed(sender.send(receiver.port(), "fault"), "it failed (500)", "its log has the details");
+        assertAnswered(sender.send(receiver.port(), "and on"), "batch says and on");
     }
 
     @Test
@@ -236,28 +222,28 @@ class PeersOverHttpTest {
         int limit = 8 << 20;
 
         assertFailed(
-                sender.send(receiver().port(), "x".repeat(limit + 1)),
+                sender.send(receiver.port(), "x".repeat(limit + 1)),
                 "too large for it (413)",
                 "more than " + limit + " bytes");
         assertThat(asked).isEmpty();
-        assertAnswered(sender.send(receiver().port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
+        assertAnswered(sender.send(receiver.port(), "x".repeat(20_000)), "batch says " + "x".repeat(20_000));
     }
 
     @Test
     void an_uncompressed_message_above_the_receivers_limit_is_refused() {
-        assertAnswered(sender.send(wire().port(), "hi"), "batch says hi");
+        assertAnswered(sender.send(wire.port(), "hi"), "batch says hi");
         // Only announced: the JDK's client loses the answer if the receiver closes the connection during the body.
-        wire().changeThere(text -> text.replace("Content-Length: 0", "Content-Length: " + ((8 << 20) + 1)));
+        wire.changeThere(text -> text.replace("Content-Length: 0", "Content-Length: " + ((8 << 20) + 1)));
 
-        assertFailed(sender.send(wire().port(), ""), "too large for it (413)");
+        assertFailed(sender.send(wire.port(), ""), "too large for it (413)");
         assertThat(asked).containsExactly("batch hi");
     }
 
     @Test
     void an_answer_above_the_senders_limit_is_refused_compressed_or_not() {
         byte[] noise = noise(Sender.MOST_ANSWER_BYTES + 1);
-        running = new Receiver((kind, message) -> kind == PeerRequest.Kind.PULL ? noise : new byte[noise.length]);
-        PeerAddress peer = Sender.at(receiver().port());
+        receiver = new Receiver((kind, message) -> kind == PeerRequest.Kind.PULL ? noise : new byte[noise.length]);
+        PeerAddress peer = Sender.at(receiver.port());
 
         assertFailed(sender.send(peer, PeerRequest.Kind.PULL, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
         assertFailed(sender.send(peer, PeerRequest.Kind.BATCH, ""), "more than " + Sender.MOST_ANSWER_BYTES + " bytes");
@@ -265,16 +251,16 @@ class PeersOverHttpTest {
 
     @Test
     void a_replayed_request_is_refused_and_has_no_effect() throws Exception {
-        assertAnswered(sender.send(wire().port(), "once"), "batch says once");
-        String heard = wire().heardThere();
+        assertAnswered(sender.send(wire.port(), "once"), "batch says once");
+        String heard = wire.heardThere();
         String request = heard.substring(heard.indexOf("POST /replication/v1/batch"));
-        long before = receiver().refused(PeerRefusal.NUMBER);
+        long before = receiver.refused(PeerRefusal.NUMBER);
 
         String again = ask(request).toString();
 
         assertThat(again).startsWith("HTTP/1.1 401").contains("Rollcall-Peer error=\"number\"");
         assertThat(asked).containsExactly("batch once");
-        assertThat(receiver().refused(PeerRefusal.NUMBER)).isEqualTo(before + 1);
+        assertThat(receiver.refused(PeerRefusal.NUMBER)).isEqualTo(before + 1);
 
         String hello = heard.substring(0, heard.indexOf("POST /replication/v1/batch"));
         assertThat(ask(hello).toString()).startsWith("HTTP/1.1 401").doesNotContain("Authentication-Info");
@@ -282,20 +268,20 @@ class PeersOverHttpTest {
 
     @Test
     void a_modified_request_is_refused_and_has_no_effect() {
-        long before = receiver().refused(PeerRefusal.SIGNATURE);
-        wire().changeThere(text -> text.replace("pay a", "pay b"));
+        long before = receiver.refused(PeerRefusal.SIGNATURE);
+        wire.changeThere(text -> text.replace("pay a", "pay b"));
 
-        assertFailed(sender.send(wire().port(), "pay a"), "does something between change requests");
+        assertFailed(sender.send(wire.port(), "pay a"), "does something between change requests");
 
         assertThat(asked).isEmpty();
-        assertThat(receiver().refused(PeerRefusal.SIGNATURE)).isEqualTo(before + 1);
+        assertThat(receiver.refused(PeerRefusal.SIGNATURE)).isEqualTo(before + 1);
     }
 
     @Test
     void a_request_moved_to_another_path_is_refused_and_has_no_effect() {
-        wire().changeThere(text -> text.replace("/replication/v1/batch", "/replication/v1/repair"));
+        wire.changeThere(text -> text.replace("/replication/v1/batch", "/replication/v1/repair"));
 
-        assertFailed(sender.send(wire().port(), "hi"), "(401)");
+        assertFailed(sender.send(wire.port(), "hi"), "(401)");
 
         assertThat(asked).isEmpty();
     }
@@ -303,38 +289,38 @@ class PeersOverHttpTest {
     @ParameterizedTest
     @ValueSource(strings = {"batch says yes", "HTTP/1.1 200"})
     void a_modified_answer_is_refused(String part) {
-        wire().changeBack(text -> text.replace(part, part.replace("yes", "no!").replace("200", "203")));
+        wire.changeBack(text -> text.replace(part, part.replace("yes", "no!").replace("200", "203")));
 
-        assertThat(sender.send(wire().port(), "yes")).isInstanceOf(PeerReply.Failed.class);
+        assertThat(sender.send(wire.port(), "yes")).isInstanceOf(PeerReply.Failed.class);
     }
 
     @Test
     void the_answer_to_another_request_is_refused() {
-        assertAnswered(sender.send(wire().port(), "same"), "batch says same");
-        String first = wire().heardBack();
+        assertAnswered(sender.send(wire.port(), "same"), "batch says same");
+        String first = wire.heardBack();
         String answer = first.substring(first.lastIndexOf("HTTP/1.1 200"));
-        wire().changeBack(text -> answer);
+        wire.changeBack(text -> answer);
 
-        assertFailed(sender.send(wire().port(), "same"), "not signed by the peer");
+        assertFailed(sender.send(wire.port(), "same"), "not signed by the peer");
     }
 
     @Test
     void a_replayed_answer_to_a_hello_opens_no_session() {
-        assertAnswered(sender.send(wire().port(), "hi"), "batch says hi");
-        String first = wire().heardBack();
+        assertAnswered(sender.send(wire.port(), "hi"), "batch says hi");
+        String first = wire.heardBack();
         String welcome = first.substring(0, first.indexOf("HTTP/1.1 200"));
         try (Sender later = new Sender()) {
-            wire().changeBack(text -> welcome);
+            wire.changeBack(text -> welcome);
 
-            assertFailed(later.send(wire().port(), "hi"), "does not know the cluster's secret");
+            assertFailed(later.send(wire.port(), "hi"), "does not know the cluster's secret");
         }
     }
 
     @Test
     void the_secret_and_the_session_key_are_never_transmitted() {
-        sender.send(wire().port(), "hi");
+        sender.send(wire.port(), "hi");
 
-        String all = wire().heardThere() + wire().heardBack();
+        String all = wire.heardThere() + wire.heardBack();
         assertThat(all).doesNotContain(Sender.SECRET);
         Matcher codes = Pattern.compile("[A-Za-z0-9_-]{43}").matcher(all);
         assertThat(codes.results())
@@ -357,13 +343,13 @@ class PeersOverHttpTest {
                 "OPTIONS /replication/v1/batch HTTP/1.1\r\nHost: b\r\n\r\n"
             })
     void requests_without_valid_credentials_are_refused_and_counted(String request) throws Exception {
-        long before = receiver().refused(PeerRefusal.NO_CREDENTIALS);
+        long before = receiver.refused(PeerRefusal.NO_CREDENTIALS);
 
         String answer = ask(request).toString();
 
         assertThat(answer).startsWith("HTTP/1.1 401").contains("no credentials of a peer came with it");
         assertThat(asked).isEmpty();
-        assertThat(receiver().refused(PeerRefusal.NO_CREDENTIALS)).isEqualTo(before + 1);
+        assertThat(receiver.refused(PeerRefusal.NO_CREDENTIALS)).isEqualTo(before + 1);
     }
 
     @Test
@@ -385,13 +371,13 @@ class PeersOverHttpTest {
     void a_late_or_incomplete_body_has_no_effect() throws Exception {
         start(SECRET, Map.of("limits.body-time", "100ms"));
         // The other messages are empty, so that the limit cannot end them.
-        assertAnswered(sender.send(wire().port(), ""), "batch says ");
+        assertAnswered(sender.send(wire.port(), ""), "batch says ");
         // Reuses the sender's valid number in a request whose body is shorter than its declared length.
-        wire().changeThere(text -> text.replaceFirst("Content-Length: 6", "Content-Length: 9"));
-        assertThat(sender.send(wire().port(), "second")).isInstanceOf(PeerReply.Failed.class);
+        wire.changeThere(text -> text.replaceFirst("Content-Length: 6", "Content-Length: 9"));
+        assertThat(sender.send(wire.port(), "second")).isInstanceOf(PeerReply.Failed.class);
 
         assertThat(asked).containsExactly("batch ");
-        assertAnswered(sender.send(wire().port(), ""), "batch says ");
+        assertAnswered(sender.send(wire.port(), ""), "batch says ");
     }
 
     @Test

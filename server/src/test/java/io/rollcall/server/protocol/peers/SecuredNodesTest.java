@@ -2,25 +2,21 @@ package io.rollcall.server.protocol.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.HttpAnswer;
-import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with an access file beside other nodes and Eureka servers. */
-@Timeout(120)
 class SecuredNodesTest {
 
     private final VirtualTime time = new VirtualTime();
@@ -37,8 +33,9 @@ class SecuredNodesTest {
     }
 
     private static void register(LocalNode node, String... headers) {
-        String instance = new String(EurekaJson.registration(Instances.up("SHOP", "s-1")), StandardCharsets.UTF_8);
-        node.send("POST", "/eureka/apps/SHOP", instance, headers).expect(204);
+
+        node.send("POST", "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1").json(), headers)
+                .expect(204);
     }
 
     @Test

@@ -9,17 +9,12 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.testkit.Eventually;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The sending side of a node: a transport with its dependencies. */
@@ -32,7 +27,7 @@ public final class Sender implements AutoCloseable {
     final VirtualTime time = new VirtualTime();
 
     private final VirtualTime.VirtualLoop loop = time.loop("sender");
-    private final ExecutorService executor = Executors.newFixedThreadPool(2);
+
     private final HttpPeerTransport transport;
 
     /** Number of callbacks so far. */
@@ -43,14 +38,13 @@ public final class Sender implements AutoCloseable {
     }
 
     Sender(ClusterSecret secret) {
-        transport = new HttpPeerTransport(
-                client(executor, loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
+        transport = new HttpPeerTransport(client(loop), secret, () -> SELF, new SecureRandom(), MOST_ANSWER_BYTES);
     }
 
-    /** The time-out for connections is real time, which a busy machine could exceed. */
-    static PeerHttpClient client(Executor executor, Loop loop) {
-        HttpClient.Builder settings = PeerHttpClient.settings(executor).connectTimeout(Duration.ofMinutes(1));
-        return new PeerHttpClient(settings.build(), executor, loop);
+    /** Returns a client that works on the loop, so that the clock waits until a request has its time-out. */
+    static PeerHttpClient client(Loop loop) {
+        HttpClient.Builder settings = PeerHttpClient.settings(loop::execute).connectTimeout(Eventually.PATIENCE);
+        return new PeerHttpClient(settings.build(), loop::execute, loop);
     }
 
     public static PeerAddress at(int port) {
@@ -84,16 +78,12 @@ public final class Sender implements AutoCloseable {
     }
 
     static PeerReply await(CompletableFuture<PeerReply> reply) {
-        try {
-            return reply.get(1, TimeUnit.MINUTES);
-        } catch (InterruptedException | ExecutionException | TimeoutException never) {
-            throw new AssertionError("the transport reported no result", never);
-        }
+        return reply.orTimeout(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     @Override
     public void close() {
         loop.close();
-        executor.shutdown();
     }
 }

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +90,10 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
 
     private ResponseDefinition answer(
             ResponseDefinition said, PeerGate.Passed passed, PeerGate.Head head, byte[] body) {
-        PeerRequest.Kind kind = kind(head.path());
+        PeerRequest.Kind kind = Stream.of(PeerRequest.Kind.values())
+                .filter(each -> head.path().equals(PeerHeaders.BASE + each.path()))
+                .findAny()
+                .orElseThrow();
         boolean real = !said.wasConfigured();
         ResponseDefinitionBuilder answer =
                 real ? new ResponseDefinitionBuilder().withStatus(200) : ResponseDefinitionBuilder.like(said);
@@ -109,14 +113,5 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
             answer.withHeader(PeerHeaders.AUTHENTICATION_INFO, passed.sign(status, "", bytes));
         }
         return answer.withBody(bytes).build();
-    }
-
-    private static PeerRequest.Kind kind(String path) {
-        for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
-            if (path.equals(PeerHeaders.BASE + kind.path())) {
-                return kind;
-            }
-        }
-        throw new IllegalArgumentException(path);
     }
 }

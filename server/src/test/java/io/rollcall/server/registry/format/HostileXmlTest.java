@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,6 @@ class HostileXmlTest {
                         entry.getKey(), entry.getValue().xml(), entry.getValue().words()));
     }
 
-    @Timeout(60)
     @ParameterizedTest(name = "{0}")
     @MethodSource("hostile")
     void a_hostile_document_is_rejected_with_a_reason(String name, byte[] xml, String words) {

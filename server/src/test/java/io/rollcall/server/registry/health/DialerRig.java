@@ -9,7 +9,6 @@ import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.testkit.Eventually;
 import java.net.InetAddress;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLContext;
+import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /** A network dialer for tests on loopback. Its clock stands still, so no dial times out unless a test lets it. */
 final class DialerRig implements Loop, AutoCloseable {
@@ -35,8 +36,13 @@ final class DialerRig implements Loop, AutoCloseable {
     /** Number of reported results. */
     final AtomicInteger results = new AtomicInteger();
 
-    DialerRig(SSLContext tls) {
-        dialer = new NetworkDialer(this, threads, tls::getSocketFactory);
+    /** Creates a dialer with the default trust store of the JVM. */
+    DialerRig() {
+        this(HttpsURLConnection::getDefaultSSLSocketFactory);
+    }
+
+    DialerRig(Supplier<SSLSocketFactory> tls) {
+        dialer = new NetworkDialer(this, threads, tls);
     }
 
     @Override
@@ -73,15 +79,6 @@ final class DialerRig implements Loop, AutoCloseable {
         assertThat(result).as("before the timeout").isNotDone();
         pass(Duration.ofMillis(1));
         return await(result);
-    }
-
-    /** A dialer with the default trust store of the JVM. */
-    static DialerRig withDefaultTrust() {
-        try {
-            return new DialerRig(SSLContext.getDefault());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new AssertionError(impossible);
-        }
     }
 
     static CheckTarget tcp(int port) {

@@ -6,7 +6,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static io.rollcall.server.registry.health.DialerRig.assertBad;
 import static io.rollcall.server.registry.health.DialerRig.http;
 import static io.rollcall.server.registry.health.DialerRig.tcp;
@@ -21,6 +20,7 @@ import io.rollcall.server.platform.config.checks.HttpCheckRequest;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.HttpsURLConnection;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,11 +46,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Dials to real servers on loopback, some of which misbehave. */
 class NetworkDialerTest {
     @AutoClose("stop")
-    private static final WireMockServer server =
-            new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
+    private static final WireMockServer server = new WireMockServer(TlsMock.options());
 
     @AutoClose
-    private final DialerRig rig = DialerRig.withDefaultTrust();
+    private final DialerRig rig = new DialerRig();
 
     @BeforeAll
     static void start() {
@@ -77,7 +77,7 @@ class NetworkDialerTest {
 
     @Test
     void a_closed_port_is_reported_at_once() {
-        int port = Ports.free();
+        int port = Ports.refusing();
 
         assertBad(rig.dial(tcp(port)), "it refuses connections");
         assertBad(rig.dial(http(port, "/health")), "it refuses connections");
@@ -157,31 +157,25 @@ class NetworkDialerTest {
         }
     }
 
-    @Test
-    void a_server_that_does_not_answer_times_out() throws IOException {
-        try (OddServer silent = OddServer.sending("")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nX: y"})
+    void a_missing_or_unfinished_head_times_out(String sent) throws IOException {
+        try (OddServer silent = OddServer.sending(sent)) {
             assertBad(rig.timeOut(CheckSpec.Kind.HTTP, silent), "it sent no complete answer within 800 ms");
         }
     }
 
     @Test
-    void a_head_that_arrives_too_slowly_times_out() throws IOException {
-        try (OddServer dripping = OddServer.repeating("HTTP/1.1 200 OK\r\nX: ", "y", 20)) {
-            assertBad(rig.timeOut(CheckSpec.Kind.HTTP, dripping), "it sent no complete answer within 800 ms");
+    void an_unfinished_body_is_not_read() throws IOException {
+        try (OddServer slow = OddServer.sending("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nx")) {
+            assertThat(rig.dial(http(slow.port(), "/"))).isEqualTo(CheckResult.good("answers 200"));
         }
     }
 
     @Test
-    void a_slow_body_is_not_read() {
-        answers(aResponse().withChunkedDribbleDelay(100, 20_000).withBody("x".repeat(1_000)));
-
-        assertThat(dial()).isEqualTo(CheckResult.good("answers 200"));
-    }
-
-    @Test
     void an_endless_body_is_not_read_and_the_connection_is_closed() throws IOException {
-        try (OddServer endless =
-                OddServer.repeating("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "1\r\nx\r\n", 0)) {
+        try (OddServer endless = new OddServer(
+                OddServer.repeats("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "1\r\nx\r\n"))) {
             assertThat(rig.dial(http(endless.port(), "/"))).isEqualTo(CheckResult.good("answers 200"));
             endless.awaitEnded(1);
         }
@@ -189,7 +183,8 @@ class NetworkDialerTest {
 
     @Test
     void an_endless_head_is_rejected() throws IOException {
-        try (OddServer endless = OddServer.repeating("HTTP/1.1 200 OK\r\n", "X: yyyyyyyyyyyyyyyyyyyyyyyy\r\n", 0)) {
+        try (OddServer endless =
+                new OddServer(OddServer.repeats("HTTP/1.1 200 OK\r\n", "X: yyyyyyyyyyyyyyyyyyyyyyyy\r\n"))) {
             assertBad(rig.dial(http(endless.port(), "/")), "its head has more than 16384 bytes");
             endless.awaitEnded(1);
         }
@@ -222,7 +217,7 @@ class NetworkDialerTest {
 
     @Test
     void a_connection_that_closes_within_the_head_is_unhealthy() throws IOException {
-        try (OddServer brief = new OddServer((in, out, closing) -> {
+        try (OddServer brief = new OddServer((in, out) -> {
             out.write("HTTP/1.1 200 OK\r\n".getBytes(StandardCharsets.US_ASCII));
             throw new IOException("enough");
         })) {
@@ -299,16 +294,15 @@ class NetworkDialerTest {
     }
 
     @Test
-    void a_local_failure_to_connect_does_not_count() {
-        // The kernel rejects this address without sending a packet.
-        CheckTarget nowhere = DialerRig.target(
-                CheckSpec.Kind.TCP,
-                IpLiteral.read("255.255.255.255").orElseThrow(),
-                80,
-                "db.example",
-                HttpCheckRequest.DEFAULT);
+    void a_local_failure_to_connect_does_not_count() throws IOException {
+        CompletableFuture<CheckResult> reported = new CompletableFuture<>();
+        Dial dial =
+                new Dial(tcp(server.port()), rig, HttpsURLConnection::getDefaultSSLSocketFactory, reported::complete);
+        dial.socket.close();
 
-        CheckResult result = rig.dial(nowhere);
+        dial.run();
+
+        CheckResult result = DialerRig.await(reported);
         assertThat(result.kind()).isEqualTo(CheckResult.Kind.UNTRIED);
         assertThat(result.words()).contains("this node cannot connect there");
     }
@@ -319,7 +313,7 @@ class NetworkDialerTest {
         Assumptions.assumeTrue(NetworkInterface.getByInetAddress(loopback) != null, "no IPv6 on this machine");
         try (OddServer six = new OddServer(
                 new ServerSocket(0, 10, loopback),
-                (in, out, closing) -> out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))) {
+                (in, out) -> out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))) {
             CheckTarget target =
                     DialerRig.target(CheckSpec.Kind.HTTP, loopback, six.port(), "db.example", HttpCheckRequest.DEFAULT);
             assertThat(rig.dial(target)).isEqualTo(CheckResult.good("answers 200"));

@@ -10,15 +10,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server on loopback with scripted behaviour that records how each connection ended. */
 public final class OddServer implements AutoCloseable {
     private final ServerSocket listener;
     private final Behaviour behaviour;
-    private final CountDownLatch closing = new CountDownLatch(1);
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
 
@@ -28,7 +25,7 @@ public final class OddServer implements AutoCloseable {
     /** The behaviour for one connection, after the first byte of its request. */
     @FunctionalInterface
     public interface Behaviour {
-        void serve(InputStream in, OutputStream out, CountDownLatch closing) throws IOException, InterruptedException;
+        void serve(InputStream in, OutputStream out) throws IOException;
     }
 
     public OddServer(Behaviour behaviour) {
@@ -51,30 +48,26 @@ public final class OddServer implements AutoCloseable {
 
     /** Sends {@code words}, then waits until the client closes. */
     static OddServer sending(String words) {
-        return new OddServer((in, out, closing) -> out.write(words.getBytes(StandardCharsets.US_ASCII)));
+        return new OddServer((in, out) -> out.write(words.getBytes(StandardCharsets.US_ASCII)));
     }
 
     /** Answers the first request of each connection with this body. */
     public static OddServer answering(String headers, byte[] body) {
         String head =
                 "HTTP/1.1 200 OK\r\n" + headers + "Connection: close\r\nContent-Length: " + body.length + "\r\n\r\n";
-        return new OddServer((in, out, closing) -> {
+        return new OddServer((in, out) -> {
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             out.write(body);
         });
     }
 
-    static OddServer repeating(String first, String words, int pauseMillis) {
-        return new OddServer(repeats(first, words, pauseMillis));
-    }
-
-    /** Sends {@code first}, then repeats {@code words} with a pause until the client closes. */
-    static Behaviour repeats(String first, String words, int pauseMillis) {
-        return (in, out, closing) -> {
+    /** Sends {@code first}, then repeats {@code words} until the client closes. */
+    static Behaviour repeats(String first, String words) {
+        return (in, out) -> {
             out.write(first.getBytes(StandardCharsets.ISO_8859_1));
-            do {
+            while (true) {
                 out.write(words.getBytes(StandardCharsets.ISO_8859_1));
-            } while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS));
+            }
         };
     }
 
@@ -114,7 +107,7 @@ public final class OddServer implements AutoCloseable {
         try (socket) {
             socket.getInputStream().read();
             requests.incrementAndGet();
-            behaviour.serve(socket.getInputStream(), socket.getOutputStream(), closing);
+            behaviour.serve(socket.getInputStream(), socket.getOutputStream());
             int b = socket.getInputStream().read();
             while (b >= 0) {
                 arrived.append((char) b);
@@ -122,15 +115,12 @@ public final class OddServer implements AutoCloseable {
             }
         } catch (IOException reset) {
             arrived.append('!');
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
         }
         ended.add(arrived.toString());
     }
 
     @Override
     public void close() throws IOException {
-        closing.countDown();
         listener.close();
         for (Socket socket : open) {
             socket.close();

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ class TlsDialTest {
     private static WireMockServer numberedServer;
 
     @AutoClose
-    private DialerRig rig = DialerRig.withDefaultTrust();
+    private DialerRig rig = new DialerRig();
 
     @BeforeAll
     static void make(@TempDir Path folder) throws Exception {
@@ -50,6 +51,11 @@ class TlsDialTest {
         numbered = TestIdentity.create(folder, "numbered", "ip:127.0.0.1");
         namedServer = TlsMock.start(named);
         numberedServer = TlsMock.start(numbered);
+    }
+
+    @BeforeEach
+    void trustTheNamedServer() throws Exception {
+        trust("TLS", named);
     }
 
     private static WireMockServer serving(WireMockServer server, ResponseDefinitionBuilder answer) {
@@ -60,7 +66,7 @@ class TlsDialTest {
 
     private void trust(String protocol, TestIdentity... identities) throws Exception {
         rig.close();
-        rig = new DialerRig(TestIdentity.trusting(protocol, identities));
+        rig = new DialerRig(TestIdentity.trusting(protocol, identities)::getSocketFactory);
     }
 
     private CheckResult dial(int port, String host) {
@@ -82,7 +88,6 @@ class TlsDialTest {
     @Test
     void an_unexpected_status_is_unhealthy() throws Exception {
         WireMockServer server = serving(namedServer, aResponse().withStatus(302).withHeader("Location", "/health"));
-        trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "it answers 302");
         assertThat(server.getAllServeEvents()).hasSize(1);
@@ -127,7 +132,7 @@ class TlsDialTest {
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
 
         rig.close();
-        rig = DialerRig.withDefaultTrust();
+        rig = new DialerRig();
         assertBad(dial(server.httpsPort(), "db.example"), "its TLS is not trusted");
         assertThat(server.getAllServeEvents()).isEmpty();
     }
@@ -135,7 +140,6 @@ class TlsDialTest {
     @Test
     void a_plain_http_port_is_unhealthy_for_https() throws Exception {
         WireMockServer server = serving(namedServer, aResponse());
-        trust("TLS", named);
 
         assertThat(dial(server.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
     }
@@ -143,7 +147,6 @@ class TlsDialTest {
     @Test
     void a_connection_that_breaks_after_the_handshake_is_unhealthy() throws Exception {
         WireMockServer server = serving(namedServer, aResponse().withFault(Fault.EMPTY_RESPONSE));
-        trust("TLS", named);
 
         assertBad(dial(server.httpsPort(), "db.example"), "the connection broke");
     }
@@ -151,16 +154,14 @@ class TlsDialTest {
     @Test
     void a_long_body_is_not_read() throws Exception {
         WireMockServer server = serving(namedServer, aResponse().withBody(new byte[4 << 20]));
-        trust("TLS", named);
 
         assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 200"));
     }
 
     @Test
     void an_endless_head_is_rejected() throws Exception {
-        trust("TLS", named);
         try (OddServer endless = new OddServer(
-                listening(), OddServer.repeats("HTTP/1.1 200 OK\r\n", "X: yyyyyyyyyyyyyyyyyyyyyyy\r\n", 0))) {
+                listening(), OddServer.repeats("HTTP/1.1 200 OK\r\n", "X: yyyyyyyyyyyyyyyyyyyyyyy\r\n"))) {
             assertBad(dial(endless.port(), "db.example"), "its head has more than 16384 bytes");
             endless.awaitEnded(1);
         }
@@ -171,7 +172,7 @@ class TlsDialTest {
     void a_head_in_thousands_of_tiny_packets_is_read(String protocol) throws Exception {
         trust(protocol, named);
         String head = "HTTP/1.1 200 OK\r\nX: " + "x".repeat(4_000) + "\r\n\r\n";
-        try (OddServer tiny = new OddServer(listening(), (in, out, closing) -> {
+        try (OddServer tiny = new OddServer(listening(), (in, out) -> {
             for (byte b : head.getBytes(StandardCharsets.US_ASCII)) {
                 out.write(b);
             }
@@ -182,7 +183,6 @@ class TlsDialTest {
 
     @Test
     void a_stalled_handshake_times_out() throws Exception {
-        trust("TLS", named);
         try (OddServer silent = OddServer.sending("")) {
             assertBad(rig.timeOut(CheckSpec.Kind.HTTPS, silent), "it sent no complete answer within 800 ms");
             silent.awaitEnded(1);
@@ -191,11 +191,10 @@ class TlsDialTest {
 
     @Test
     void an_endless_handshake_is_rejected() throws Exception {
-        trust("TLS", named);
         // Handshake records that each start a message of 16 MB which never completes.
         byte[] head = {22, 3, 3, 0x40, 0, 11, -1, -1, -1};
         String record = new String(Arrays.copyOf(head, 5 + 16_384), StandardCharsets.ISO_8859_1);
-        try (OddServer endless = OddServer.repeating("", record, 1)) {
+        try (OddServer endless = new OddServer(OddServer.repeats("", record))) {
             assertThat(dial(endless.port(), "db.example").kind()).isEqualTo(CheckResult.Kind.BAD);
             endless.awaitEnded(1);
         }
@@ -210,7 +209,7 @@ class TlsDialTest {
                 "\u0015\u0003\u0003\u0000\u0002\u0002("
             })
     void a_server_without_tls_is_unhealthy_for_https(String words) throws IOException {
-        try (OddServer odd = new OddServer((in, out, closing) -> {
+        try (OddServer odd = new OddServer((in, out) -> {
             in.skipNBytes(in.available());
             out.write(words.getBytes(StandardCharsets.US_ASCII));
             out.close();

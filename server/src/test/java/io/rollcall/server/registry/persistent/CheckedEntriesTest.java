@@ -15,12 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a complete node with real health checks. */
@@ -99,14 +97,16 @@ class CheckedEntriesTest {
     }
 
     @Test
-    @Timeout(value = 2, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_node_that_stops_closes_the_connection_of_a_running_check() throws IOException {
         Socket check;
         try (LocalNode node = new LocalNode("health.enabled=true")) {
             register(node, Map.of("rollcall.check", "http", "rollcall.check.timeout", "5s"))
                     .expect(200);
             node.pass(Duration.ofSeconds(2));
+            int patience = (int) Eventually.PATIENCE.toMillis();
+            target.setSoTimeout(patience);
             check = target.accept();
+            check.setSoTimeout(patience);
             assertThat(check.getInputStream().readNBytes(3)).asString().isEqualTo("GET");
         }
 
@@ -118,7 +118,7 @@ class CheckedEntriesTest {
     @Test
     void a_registration_with_an_invalid_check_is_rejected() {
         String url = "http://127.0.0.1:" + target.getLocalPort() + "/";
-        try (LocalNode node = withRaftLog()) {
+        try (LocalNode node = LocalNode.with("data-dir=" + directory).onDisk().start()) {
             register(node, Map.of("rollcall.check", "http", "rollcall.check.path", url))
                     .expectProblem(400, "rollcall.check.path");
             assertThat(node.json("/api/v1/raft").path("state").asText())

@@ -42,6 +42,9 @@ public final class MemoryStore implements PersistentStore {
     /** Commands that another member has committed and this one has not applied yet. */
     private final Queue<Command> committedElsewhere = new ConcurrentLinkedQueue<>();
 
+    /** The disk that the status reports. */
+    public volatile Disk disk = new Disk(-1, 0, 0);
+
     private volatile Fault fault = Fault.NONE;
     private volatile CompletableFuture<Void> answersFrom = CompletableFuture.completedFuture(null);
 
@@ -169,7 +172,7 @@ public final class MemoryStore implements PersistentStore {
                 table.seq() == 0 ? -1 : table.seq(),
                 table.seq() == 0 ? -1 : table.seq(),
                 -1,
-                new Disk(-1, 0, 0),
+                disk,
                 new Counts(proposed.get(), proposed.get(), 0, 0, 0, 0, 0),
                 GroupView.ALONE);
     }

@@ -17,7 +17,6 @@ import io.rollcall.server.platform.discovery.JdkDns;
 import io.rollcall.server.platform.discovery.Lookup;
 import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.http.NotReadyReason;
-import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.ClusterReport;
@@ -27,7 +26,6 @@ import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +35,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +86,9 @@ public final class EurekaReplication implements Feature.Part {
         this.peers = new EurekaPeers(
                 node.core().replica(),
                 environment.eurekaTransport(new HttpEurekaTransport(
-                        environment, loop, trusted.map(TrustedFile::context),
+                        environment,
+                        loop,
+                        trusted.map(TrustedFile::context),
                         node.reader()::entity,
                         credentials,
                         ownAddress(bind))),

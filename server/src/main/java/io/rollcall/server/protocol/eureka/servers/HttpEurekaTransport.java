@@ -1,9 +1,6 @@
 package io.rollcall.server.protocol.eureka.servers;
 
-import io.rollcall.server.platform.Environment;
 import io.rollcall.client.loop.Loop;
-import java.net.http.HttpClient;
-import javax.net.ssl.SSLContext;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaItem;
@@ -11,10 +8,12 @@ import io.rollcall.replication.eureka.EurekaReply;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -25,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the same requests as another Eureka server. Limits the time and the size of answers. */
@@ -54,7 +54,8 @@ final class HttpEurekaTransport implements EurekaTransport {
         this.loop = loop;
         this.io = environment.threads("eureka-io", 2);
         this.reading = environment.threads("eureka-reading", 1);
-        this.settings = PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
+        this.settings =
+                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(PeerHttpClient.CONNECT_TIMEOUT));
         tls.ifPresent(settings::sslContext);
         this.entity = entity;
         this.credentials = credentials;
@@ -91,7 +92,8 @@ final class HttpEurekaTransport implements EurekaTransport {
 
     @Override
     public void read(PeerAddress from, Consumer<RegistryCopy> whenDone) {
-        new RegistryDownload(client(), reading, environment.realLimit(RegistryDownload.HEAD_WITHIN)).start(URI.create(from.address() + "apps/"), headers(from), whenDone);
+        new RegistryDownload(client(), reading, environment.realLimit(RegistryDownload.HEAD_WITHIN))
+                .start(URI.create(from.address() + "apps/"), headers(from), whenDone);
     }
 
     private Map<String, String> headers(PeerAddress to) {

@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,17 +35,13 @@ class EurekaTlsTest {
     private final VirtualTime time = new VirtualTime();
 
     private final Path folder;
-    private TestIdentity identity;
+    private final TestIdentity identity;
 
     @AutoClose("stop")
-    private WireMockServer old = new WireMockServer();
+    private final WireMockServer old;
 
     EurekaTlsTest(@TempDir Path folder) {
         this.folder = folder;
-    }
-
-    @BeforeEach
-    void start() throws Exception {
         identity = TestIdentity.create(folder, "eureka");
         old = TlsMock.start(identity);
         old.stubFor(get(anyUrl()).willReturn(okJson("{\"applications\":{\"application\":[]}}")));

@@ -4,23 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
+import io.rollcall.testkit.Ports;
+import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Replicated requests are accepted only from the configured Eureka servers. */
 class EurekaTrustTest {
     private static final Map<String, String> OPEN = Map.of("bind", "0.0.0.0", "insecure", "true");
     private static final String BATCH = "{\"replicationList\":[]}";
-    /** An address reserved for documentation: no server can have it. */
-    private static final String ELSEWHERE = "http://sam:secret@192.0.2.1:8761/eureka/";
+    /** Another address than the one that the requests of this test come from. */
+    private static final String ELSEWHERE = "127.0.0.2";
 
     private static int batch(NodeBeside node, String... headers) {
         String[] all = Arrays.copyOf(headers, headers.length + 2);
@@ -30,11 +34,7 @@ class EurekaTrustTest {
     }
 
     private static InetAddress address(int last) {
-        try {
-            return InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, (byte) last});
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return IpLiteral.read("192.0.2." + last).orElseThrow();
     }
 
     @Test
@@ -67,33 +67,31 @@ class EurekaTrustTest {
     }
 
     @Test
-    void an_unknown_caller_is_refused_and_counted_and_a_configured_server_is_accepted() {
-        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", ELSEWHERE, OPEN)) {
-            String right = CredentialsFile.basic("sam:secret");
-            node.time.passUntil(() -> batch(node, "Authorization", right) == 200);
-            long refused = node.eureka().path("received").path("refusedCallers").asLong();
-            assertThat(batch(node)).isEqualTo(403);
-            assertThat(batch(node, "Authorization", CredentialsFile.basic("sam:wrong")))
-                    .isEqualTo(403);
-            assertThat(batch(node, "Authorization", "Bearer secret")).isEqualTo(403);
-            assertThat(node.eureka().path("received").path("refusedCallers").asLong())
-                    .isEqualTo(refused + 3);
-        }
-    }
+    @DisabledOnOs(value = OS.MAC, disabledReason = "loopback has only one address")
+    void an_unknown_caller_is_refused_and_counted_whatever_its_headers_say() throws IOException {
+        try (Socket refusing = new Socket()) {
+            refusing.bind(new InetSocketAddress(ELSEWHERE, 0));
+            String server = "http://sam:secret@" + ELSEWHERE + ":" + refusing.getLocalPort() + "/eureka/";
+            try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", server, OPEN)) {
+                node.time.passUntil(() -> batch(node, "Authorization", CredentialsFile.basic("sam:secret")) == 200);
+                long refused = node.eureka().at("/received/refusedCallers").asLong();
 
-    @ParameterizedTest
-    @ValueSource(strings = {"X-Forwarded-For", "X-Real-IP", "Forwarded", "DiscoveryIdentity-Id", "Via"})
-    void no_header_makes_an_unknown_caller_a_eureka_server(String header) {
-        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", ELSEWHERE, OPEN)) {
-            String right = CredentialsFile.basic("sam:secret");
-            node.time.passUntil(() -> batch(node, "Authorization", right) == 200);
-            assertThat(batch(node, header, "192.0.2.1")).isEqualTo(403);
+                assertThat(batch(node)).isEqualTo(403);
+                assertThat(batch(node, "Authorization", CredentialsFile.basic("sam:wrong")))
+                        .isEqualTo(403);
+                assertThat(batch(node, "Authorization", "Bearer secret")).isEqualTo(403);
+                assertThat(node.eureka().at("/received/refusedCallers").asLong())
+                        .isEqualTo(refused + 3);
+                assertThat(List.of("X-Forwarded-For", "X-Real-IP", "Forwarded", "DiscoveryIdentity-Id", "Via"))
+                        .allMatch(header -> batch(node, header, ELSEWHERE) == 403);
+            }
         }
     }
 
     @Test
     void a_server_is_recognised_by_the_addresses_of_its_host_name() {
-        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", "http://localhost:1/eureka/", OPEN)) {
+        String server = "http://localhost:" + Ports.refusing() + "/eureka/";
+        try (NodeBeside node = new NodeBeside(new VirtualTime(), "open", server, OPEN)) {
             node.time.passUntil(() -> batch(node) == 200);
         }
     }

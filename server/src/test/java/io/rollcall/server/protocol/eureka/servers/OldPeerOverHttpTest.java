@@ -7,7 +7,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static io.rollcall.server.protocol.eureka.servers.NodeBeside.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,23 +14,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.extension.ResponseTransformerV2;
 import com.github.tomakehurst.wiremock.http.Fault;
-import com.github.tomakehurst.wiremock.http.Response;
-import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import io.rollcall.server.node.HandMadePeers;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TcpProxy;
+import io.rollcall.testkit.TlsMock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,36 +38,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node that replicates over real HTTP with a scripted Eureka server. */
 class OldPeerOverHttpTest {
     private static final String BATCH = "/eureka/peerreplication/batch/";
+    private static final String GONE = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
     private static final String NOTHING =
             "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
 
     private final VirtualTime time = new VirtualTime();
 
-    private final HeldAnswer held = new HeldAnswer();
-    private final WireMockServer old = new WireMockServer(
-            wireMockConfig().dynamicPort().bindAddress("127.0.0.1").extensions(held));
+    @AutoClose("stop")
+    private final WireMockServer old = new WireMockServer(TlsMock.options());
+
     private @Nullable NodeBeside running;
-
-    /** Delays the answers that name it until the test releases them. */
-    private static final class HeldAnswer implements ResponseTransformerV2 {
-        final CompletableFuture<Void> release = new CompletableFuture<>();
-
-        @Override
-        public Response transform(Response response, ServeEvent event) {
-            release.join();
-            return response;
-        }
-
-        @Override
-        public boolean applyGlobally() {
-            return false;
-        }
-
-        @Override
-        public String getName() {
-            return "held";
-        }
-    }
 
     @BeforeEach
     void start() {
@@ -79,11 +58,9 @@ class OldPeerOverHttpTest {
 
     @AfterEach
     void stop() {
-        held.release.complete(null);
         if (running != null) {
             running.close();
         }
-        old.stop();
     }
 
     private String address() {
@@ -100,16 +77,14 @@ class OldPeerOverHttpTest {
         return started;
     }
 
-    private NodeBeside readyNode() {
-        NodeBeside node = node();
+    private NodeBeside ready(NodeBeside node) {
         time.passUntil(node::isReady);
         return node;
     }
 
-    /** Starts a node with the instance o-1, which the server has received. */
-    private NodeBeside nodeWithInstance() {
-        NodeBeside node = readyNode();
-        node.register(instance("o-1"));
+    /** Registers the instance o-1, and waits until the server has received it. */
+    private NodeBeside withInstance(NodeBeside node) {
+        ready(node).register(instance("o-1"));
         time.passUntil(() -> batches().size() == 1);
         return node;
     }
@@ -130,7 +105,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void a_registration_is_sent_with_exactly_the_headers_and_fields_of_eureka() throws Exception {
-        NodeBeside node = nodeWithInstance();
+        NodeBeside node = withInstance(node());
 
         old.verify(postRequestedFor(urlEqualTo(BATCH))
                 .withHeader("Accept", equalTo("application/json"))
@@ -168,24 +143,27 @@ class OldPeerOverHttpTest {
                 .path("applications")
                 .path("application")
                 .path(0);
-        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(json).withTransformers(held.getName())));
-        NodeBeside node = node();
-        node.send("GET", "/eureka/apps", "").expect(503);
-        assertThat(node.isReady()).isFalse();
-        held.release.complete(null);
-        time.passUntil(node::isReady);
-        String app = first.path("name").asText();
-        node.send("GET", "/eureka/apps/" + app, "").expect(200);
-        assertThat(node.send("GET", "/api/v1/applications/" + app, "").text()).contains("\"onlyThroughEureka\":true");
-        assertThat(node.eureka().path("onlyThroughEureka").asInt()).isPositive();
-        assertThat(batches()).isEmpty();
+        old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(okJson(json)));
+        try (TcpProxy link = new TcpProxy(old.port())) {
+            link.drop(TcpProxy.Way.BACK);
+            NodeBeside node = node("http://127.0.0.1:" + link.port() + "/eureka/", Map.of());
+
+            node.get("/eureka/apps").expect(503);
+            assertThat(node.isReady()).isFalse();
+            link.heal();
+            time.passUntil(node::isReady);
+            String app = first.path("name").asText();
+            node.send("GET", "/eureka/apps/" + app, "").expect(200);
+            assertThat(node.send("GET", "/api/v1/applications/" + app, "").text())
+                    .contains("\"onlyThroughEureka\":true");
+            assertThat(node.eureka().path("onlyThroughEureka").asInt()).isPositive();
+            assertThat(batches()).isEmpty();
+        }
     }
 
     @Test
     void a_node_becomes_ready_without_any_reachable_eureka_server() {
-        String gone = address();
-        old.stop();
-        NodeBeside node = node(gone, Map.of());
+        NodeBeside node = node(GONE, Map.of());
         assertThat(node.isReady()).isFalse();
         time.passUntil(node::isReady);
         assertThat(node.peer().path("met").path("failure").asText()).isNotEmpty();
@@ -193,7 +171,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void a_malformed_copy_and_a_malformed_reply_are_ignored() {
-        NodeBeside node = nodeWithInstance();
+        NodeBeside node = withInstance(node());
         answers(okJson(
                 "{\"responseList\":[{\"statusCode\":409,\"responseEntity\":{\"port\":{\"$\":70000},\"x\":[{}]}}]}"));
         node.renew("o-1");
@@ -206,7 +184,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void a_batch_is_repeated_after_503_and_after_a_broken_connection() {
-        NodeBeside node = readyNode();
+        NodeBeside node = ready(node());
         answers(aResponse().withStatus(503));
         node.register(instance("o-1"));
         awaitLink(node, "CONGESTED");
@@ -238,7 +216,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void a_redirect_is_reported_and_not_followed() {
-        NodeBeside node = readyNode();
+        NodeBeside node = ready(node());
         answers(aResponse().withStatus(302).withHeader("Location", address() + "elsewhere"));
         node.register(instance("o-1"));
         time.passUntil(() -> node.peer().at("/sent/refusedBatches/302").asInt() == 1);
@@ -249,10 +227,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void credentials_are_sent_to_the_server_and_appear_nowhere_else() {
-        NodeBeside node = node(address().replace("//", "//sam:s%40cret@"), Map.of());
-        time.passUntil(node::isReady);
-        node.register(instance("o-1"));
-        time.passUntil(() -> !batches().isEmpty());
+        NodeBeside node = withInstance(node(address().replace("//", "//sam:s%40cret@"), Map.of()));
 
         old.verify(postRequestedFor(urlEqualTo(BATCH))
                 .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:s@cret"))));
@@ -266,10 +241,7 @@ class OldPeerOverHttpTest {
     @Test
     void credentials_can_come_from_a_file(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("credentials"), "sam:secret\n");
-        NodeBeside node = node(address(), Map.of("eureka-peers-credentials-file", file.toString()));
-        time.passUntil(node::isReady);
-        node.register(instance("o-1"));
-        time.passUntil(() -> !batches().isEmpty());
+        withInstance(node(address(), Map.of("eureka-peers-credentials-file", file.toString())));
         old.verify(postRequestedFor(urlEqualTo(BATCH))
                 .withHeader("Authorization", equalTo(CredentialsFile.basic("sam:secret"))));
     }
@@ -278,8 +250,7 @@ class OldPeerOverHttpTest {
     void a_ready_node_stays_ready_when_its_first_eureka_server_appears(@TempDir Path folder) throws Exception {
         old.stubFor(get(urlEqualTo("/eureka/apps/")).willReturn(aResponse().withStatus(503)));
         Path file = Files.writeString(folder.resolve("peers"), "# to come\n");
-        NodeBeside node = node("file:" + file, Map.of("sync.timeout", "5m"));
-        time.passUntil(node::isReady);
+        NodeBeside node = ready(node("file:" + file, Map.of("sync.timeout", "5m")));
 
         Files.writeString(file, address());
         time.passUntil(() -> !node.peer().isMissingNode());
@@ -290,7 +261,7 @@ class OldPeerOverHttpTest {
 
     @Test
     void servers_can_change_at_run_time_and_the_node_itself_is_ignored(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("peers"), "http://127.0.0.1:1/eureka/\n");
+        Path file = Files.writeString(folder.resolve("peers"), GONE + "\n");
         NodeBeside node = node("file:" + file, Map.of());
         node.register(instance("o-1"));
         Files.writeString(file, node.serviceUrl() + "\n" + address() + "\n");
