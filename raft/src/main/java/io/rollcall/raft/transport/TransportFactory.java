@@ -25,7 +25,7 @@ import org.apache.ratis.server.leader.LogAppender;
 public record TransportFactory(
         RaftSettings settings, Optional<MemberTls> tls, Consumer<String> disconnected, RequestGuard guard)
         implements ServerFactory {
-    private static final int GREETING_MILLIS = 5_000;
+    private static final Wire.Timing TIMING = new Wire.Timing(2_000, 5_000, 100);
 
     static final RpcType TYPE = new MemberRpcType();
 
@@ -52,8 +52,8 @@ public record TransportFactory(
 
     Wire wire() {
         return tls.<Wire>map(files -> new TlsWire(
-                        files.identity().keyManager(), files.trusted().trustManager(), GREETING_MILLIS))
-                .orElseGet(() -> new PlainWire(GREETING_MILLIS));
+                        files.identity().keyManager(), files.trusted().trustManager(), TIMING))
+                .orElseGet(() -> new PlainWire(TIMING));
     }
 
     @Override

@@ -125,7 +125,7 @@ public final class LinkPort implements Closeable {
         try (socket) {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.setSoTimeout(wire.greetingMillis());
+            socket.setSoTimeout(wire.timing().greetingMillis());
             Accepted accepted = wire.accept(socket);
             if (accepted instanceof Accepted.Older first) {
                 callers.isOlder(socket);

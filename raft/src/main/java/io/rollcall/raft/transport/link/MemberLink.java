@@ -23,11 +23,7 @@ import org.jspecify.annotations.Nullable;
  * lost connection fails its requests; the next request opens another one.
  */
 public final class MemberLink implements Closeable {
-    private static final int CONNECT_MILLIS = 2_000;
     private static final int PROBE_MILLIS = 200;
-
-    /** Minimum time between two attempts to connect. */
-    private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** Interval at which a member that spoke gRPC is greeted again. It may have a newer release by then. */
     private static final Duration NEXT_GREETING = Duration.ofSeconds(10);
@@ -226,7 +222,7 @@ public final class MemberLink implements Closeable {
             return CompletableFuture.failedFuture(new IOException("this member stops"));
         }
         Exception last = failure;
-        if (last != null && LinkThreads.nanos() - attemptedAt < PAUSE.toNanos()) {
+        if (last != null && (LinkThreads.nanos() - attemptedAt) / 1_000_000 < wire.timing().pauseMillis()) {
             return CompletableFuture.failedFuture(last);
         }
         CompletableFuture<Open> opened = new CompletableFuture<>();
@@ -284,8 +280,8 @@ public final class MemberLink implements Closeable {
         try {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
-            socket.connect(resolved(to), CONNECT_MILLIS);
-            socket.setSoTimeout(wire.greetingMillis());
+            socket.connect(resolved(to), wire.timing().connectMillis());
+            socket.setSoTimeout(wire.timing().greetingMillis());
             Socket called = wire.call(socket, to.getHostString(), to.getPort());
             Greeting.call(called.getInputStream(), called.getOutputStream(), self, name, card.get());
             socket.setSoTimeout(0);

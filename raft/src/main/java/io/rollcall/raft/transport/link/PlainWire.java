@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** No protection. */
-public record PlainWire(int greetingMillis) implements Wire {
+public record PlainWire(Wire.Timing timing) implements Wire {
     /** The first bytes of a connection with HTTP/2, on which gRPC is based. */
     private static final byte[] HTTP2 = "PRI * HT".getBytes(StandardCharsets.US_ASCII);
 

@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManager;
  * TLS 1.3 with certificates on both sides. The caller names the protocol in its first message (ALPN), from which the
  * called member recognizes older members.
  */
-public record TlsWire(KeyManager keys, TrustManager trusted, int greetingMillis) implements Wire {
+public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing) implements Wire {
     private static final String PROTOCOL = "rollcall-raft";
     private static final String OLDER_PROTOCOL = "h2";
 

@@ -3,10 +3,15 @@ package io.rollcall.raft.transport.link;
 import java.io.IOException;
 import java.net.Socket;
 
-/** How a connection is protected. */
+/** How a connection is opened and protected. */
 public sealed interface Wire permits PlainWire, TlsWire {
-    /** Time limit of each read until the greeting is complete. Afterwards, a connection may be silent. */
-    int greetingMillis();
+    Timing timing();
+
+    /**
+     * @param greetingMillis limit of each read until the greeting is complete. Afterwards, a connection may be silent
+     * @param pauseMillis minimum time between two attempts to connect
+     */
+    record Timing(int connectMillis, int greetingMillis, int pauseMillis) {}
 
     /** Makes the first handshake of the caller. */
     Socket call(Socket connected, String host, int port) throws IOException;

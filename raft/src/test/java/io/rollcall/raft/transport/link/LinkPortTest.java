@@ -3,6 +3,7 @@ package io.rollcall.raft.transport.link;
 import static io.rollcall.raft.transport.link.Members.answer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.testkit.Eventually;
@@ -13,18 +14,16 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(value = 2, unit = TimeUnit.MINUTES)
 class LinkPortTest {
     @AutoClose
     private final Members members = new Members();
@@ -40,15 +39,17 @@ class LinkPortTest {
         assertThat(next).isEqualTo(-1);
     }
 
-    private static LinkConnection asking(LinkConnection caller) {
-        caller.add(new Message(0, 1, new byte[3]));
+    private static LinkConnection asking(LinkConnection caller, int requests) {
+        for (int id = 1; id <= requests; id++) {
+            caller.add(new Message(0, id, new byte[3]));
+        }
         caller.flush();
         return caller;
     }
 
     /** The port counts a member after it has answered its greeting, so this waits for the answer to a request. */
     private LinkConnection served(LinkPort port, String id) throws IOException {
-        LinkConnection caller = asking(members.greet(port.number(), id));
+        LinkConnection caller = asking(members.greet(port.number(), id), 1);
         assertThat(caller.read().body()).hasSize(3);
         return caller;
     }
@@ -78,12 +79,14 @@ class LinkPortTest {
     @Test
     void strangers_keep_no_member_from_connecting() throws Exception {
         LinkPort port = members.port(Members.ECHO);
-        Socket first = members.connect(port.number());
-        for (int i = 0; i < 2 * Callers.MAX_NEW; i++) {
-            members.connect(port.number());
+        Queue<Socket> strangers = new ArrayDeque<>();
+        for (int i = 0; i <= 2 * Callers.MAX_NEW; i++) {
+            strangers.add(members.connect(port.number()));
+            // The wait also keeps room in the queue of the operating system, which delays a caller when it is full.
+            if (strangers.size() > Callers.MAX_NEW) {
+                assertClosed(strangers.remove());
+            }
         }
-        // First, so that the queue of the operating system has room again.
-        assertClosed(first);
         assertThat(answer(members.link(port.number()).request(0, new byte[7]))).hasSize(7);
     }
 
@@ -117,40 +120,30 @@ class LinkPortTest {
         });
         try {
             for (int i = 0; i < Callers.MAX_THREADS; i++) {
-                asking(members.greet(port.number(), "n1"));
+                asking(members.greet(port.number(), "n1"), 1);
                 handled.acquire();
             }
             LinkConnection tooMany = members.greet(port.number(), "n1");
             assertThatThrownBy(tooMany::read).isInstanceOf(EOFException.class);
         } finally {
-            disk.cancel(false);
+            disk.complete(null);
         }
-        Eventually.until("the member is served again", () -> {
-            asking(members.greet(port.number(), "n1"));
-            return handled.tryAcquire(1, TimeUnit.SECONDS);
-        });
+        Eventually.asserted(() -> assertThatCode(() -> served(port, "n1")).doesNotThrowAnyException());
     }
 
     @Test
     void a_caller_that_reads_no_answers_blocks_no_thread_and_is_disconnected() throws Exception {
         byte[] large = new byte[100_000];
-        CountDownLatch handled = new CountDownLatch(300);
+        AtomicInteger handled = new AtomicInteger();
         LinkPort port = members.port((from, kind, body, answer) -> {
             answer.send(large);
-            handled.countDown();
+            handled.incrementAndGet();
         });
-        LinkConnection caller = members.greet(port.number(), "n3");
-        for (int i = 0; i < 300; i++) {
-            caller.add(new Message(0, i, new byte[0]));
-        }
-        caller.flush();
+        LinkConnection caller = asking(members.greet(port.number(), "n3"), 300);
         // Their answers are much larger than what the operating system keeps for both sockets.
-        assertThat(handled.await(1, TimeUnit.MINUTES)).isTrue();
+        Eventually.until("all requests are answered", () -> handled.get() == 300);
 
-        for (int i = 0; i < 500; i++) {
-            caller.add(new Message(0, i, new byte[0]));
-        }
-        caller.flush();
+        asking(caller, 500);
         assertThatThrownBy(() -> {
                     while (true) {
                         caller.read();
@@ -168,7 +161,7 @@ class LinkPortTest {
             }
             answer.send(body);
         });
-        LinkConnection first = asking(members.greet(port.number(), "n3"));
+        LinkConnection first = asking(members.greet(port.number(), "n3"), 1);
         assertThatThrownBy(first::read).isInstanceOf(IOException.class);
         assertThat(answer(members.link(port.number()).request(0, new byte[7]))).hasSize(7);
     }
@@ -176,18 +169,17 @@ class LinkPortTest {
     @Test
     void a_connection_that_begins_like_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
         byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
-        try (ServerSocket grpc = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
-            Socket older = members.connect(port.number());
-            older.getOutputStream().write(preface);
-            try (Socket passedOn = grpc.accept()) {
-                InputStream there = passedOn.getInputStream();
-                assertThat(there.readNBytes(preface.length)).isEqualTo(preface);
-                passedOn.getOutputStream().write("settings".getBytes(US_ASCII));
-                assertThat(older.getInputStream().readNBytes(8)).isEqualTo("settings".getBytes(US_ASCII));
-            }
-            assertClosed(older);
+        ServerSocket grpc = members.listen();
+        LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+        Socket older = members.connect(port.number());
+        older.getOutputStream().write(preface);
+        try (Socket passedOn = grpc.accept()) {
+            InputStream there = passedOn.getInputStream();
+            assertThat(there.readNBytes(preface.length)).isEqualTo(preface);
+            passedOn.getOutputStream().write("settings".getBytes(US_ASCII));
+            assertThat(older.getInputStream().readNBytes(8)).isEqualTo("settings".getBytes(US_ASCII));
         }
+        assertClosed(older);
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.raft.transport.link.LinkPort.Answer;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -15,18 +14,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(value = 2, unit = TimeUnit.MINUTES)
 class MemberLinkTest {
     @AutoClose
     private final Members members = new Members();
@@ -35,6 +31,15 @@ class MemberLinkTest {
         byte[] made = new byte[length];
         Arrays.fill(made, (byte) seed);
         return made;
+    }
+
+    /** Answers the greeting that the link has begun, and waits until the link is open. */
+    private void greetBack(ServerSocket listener, MemberLink link) throws Exception {
+        Socket accepted = members.closing(listener.accept());
+        CompletableFuture<Void> opened = link.open();
+        accepted.getInputStream().readNBytes(Greeting.LENGTH);
+        Members.answerGreeting(accepted);
+        answer(opened);
     }
 
     @Test
@@ -52,21 +57,19 @@ class MemberLinkTest {
             }
         });
         MemberLink link = members.link(port.number());
-        List<CompletableFuture<?>> threads = IntStream.range(0, 8)
-                .<CompletableFuture<?>>mapToObj(thread -> CompletableFuture.runAsync(
-                        () -> {
-                            for (int i = 0; i < 500; i++) {
-                                byte[] first = bytes(i, thread);
-                                byte[] second = bytes(i * 20, thread + 1);
-                                CompletableFuture<byte[]> one = link.request(0, first);
-                                CompletableFuture<byte[]> two = link.request(1, second);
-                                assertThat(two.join()).isEqualTo(second);
-                                assertThat(one.join()).isEqualTo(first);
-                            }
-                        },
-                        members.writers))
-                .toList();
-        for (CompletableFuture<?> thread : threads) {
+        IntFunction<Future<?>> ask = thread -> members.writers.submit(() -> {
+            // Requests that wait for the connection are sent in any order.
+            link.open().join();
+            for (int i = 0; i < 500; i++) {
+                byte[] first = bytes(i, thread);
+                byte[] second = bytes(i * 20, thread + 1);
+                CompletableFuture<byte[]> one = link.request(0, first);
+                CompletableFuture<byte[]> two = link.request(1, second);
+                assertThat(two.join()).isEqualTo(second);
+                assertThat(one.join()).isEqualTo(first);
+            }
+        });
+        for (Future<?> thread : IntStream.range(0, 8).mapToObj(ask).toList()) {
             answer(thread);
         }
     }
@@ -87,10 +90,10 @@ class MemberLinkTest {
 
     @Test
     void notices_pass_in_both_directions_and_come_before_their_answer() throws Exception {
-        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        CompletableFuture<String> heard = new CompletableFuture<>();
         LinkPort port = members.port((from, kind, body, answer) -> {
             if (kind < 0) {
-                heard.add(from + " " + new String(body, UTF_8));
+                heard.complete(from + " " + new String(body, UTF_8));
             } else {
                 answer.send(body, "committed".getBytes(UTF_8));
             }
@@ -100,7 +103,7 @@ class MemberLinkTest {
         answer(link.request(0, new byte[0]));
         assertThat(members.notices).containsExactly("committed".getBytes(UTF_8));
         link.notice("heartbeat".getBytes(UTF_8));
-        assertThat(heard.poll(1, TimeUnit.MINUTES)).isEqualTo("n1 heartbeat");
+        assertThat(answer(heard)).isEqualTo("n1 heartbeat");
     }
 
     @Test
@@ -115,92 +118,75 @@ class MemberLinkTest {
 
     @Test
     void a_lost_connection_fails_its_requests_and_the_next_request_opens_another_one() throws Exception {
-        BlockingQueue<Answer> unanswered = new LinkedBlockingQueue<>();
+        CompletableFuture<Answer> unanswered = new CompletableFuture<>();
         LinkPort port = members.port((from, kind, body, answer) -> {
             if (kind == 0) {
-                unanswered.add(answer);
+                unanswered.complete(answer);
             } else {
                 answer.send(body);
             }
         });
-        TcpProxy proxy = members.closing(new TcpProxy(port.number()));
+        TcpProxy proxy = new TcpProxy(port.number());
+        members.closing(proxy::close);
         MemberLink link = members.link(proxy.port());
         CompletableFuture<byte[]> lost = link.request(0, new byte[3]);
         CompletableFuture<Boolean> hasConnection = lost.handle((answer, failure) -> link.isOpen());
-        assertThat(unanswered.poll(1, TimeUnit.MINUTES)).isNotNull();
+        assertThat(answer(unanswered)).isNotNull();
 
         proxy.reset();
         assertThatThrownBy(() -> answer(lost)).cause().hasMessage("the connection to n2 was lost");
         assertThat(hasConnection.get())
                 .as("whoever learns of the failure can open another connection")
                 .isFalse();
-        Eventually.until(() -> link.request(1, new byte[5])
-                .handle((answer, failure) -> answer != null)
-                .get());
+        assertThat(answer(link.request(1, new byte[5]))).hasSize(5);
         assertThat(proxy.connections()).isEqualTo(2);
     }
 
     @Test
     void a_member_that_does_not_read_blocks_no_caller() throws Exception {
-        try (ServerSocket silent = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            MemberLink link = members.link(silent.getLocalPort());
-            CompletableFuture<Void> opened = link.open();
-            Socket accepted = members.closing(silent.accept());
-            accepted.getInputStream().readNBytes(Greeting.LENGTH);
-            Members.answerGreeting(accepted);
-            answer(opened);
+        ServerSocket silent = members.listen();
+        MemberLink link = members.link(silent.getLocalPort());
+        CompletableFuture<Void> unused = link.open();
+        greetBack(silent, link);
 
-            // Much more than the operating system keeps for both sockets.
-            List<CompletableFuture<byte[]>> requests = IntStream.range(0, 1_000)
-                    .mapToObj(i -> link.request(0, new byte[i % 2 == 0 ? 10 : 60_000]))
-                    .toList();
-            link.notice(new byte[100]);
-            assertThat(requests).noneMatch(CompletableFuture::isDone);
+        // Much more than the operating system keeps for both sockets.
+        List<CompletableFuture<byte[]>> requests = IntStream.range(0, 1_000)
+                .mapToObj(i -> link.request(0, new byte[i % 2 == 0 ? 10 : 60_000]))
+                .toList();
+        link.notice(new byte[100]);
+        assertThat(requests).noneMatch(CompletableFuture::isDone);
 
-            link.reconnect();
-            for (CompletableFuture<byte[]> request : requests) {
-                assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
-            }
+        link.reconnect();
+        for (CompletableFuture<byte[]> request : requests) {
+            assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
         }
     }
 
     @Test
     void a_member_that_answers_like_http2_is_of_an_older_release() throws Exception {
         byte[] settings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
-        try (ServerSocket older = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            MemberLink link = members.link(older.getLocalPort());
-            CompletableFuture<byte[]> request = link.request(0, new byte[0]);
-            members.closing(older.accept()).getOutputStream().write(settings);
-            assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(OlderMemberException.class);
-            assertThat(link.isOlder()).isTrue();
+        ServerSocket older = members.listen();
+        MemberLink link = members.link(older.getLocalPort());
+        CompletableFuture<byte[]> request = link.request(0, new byte[0]);
+        members.closing(older.accept()).getOutputStream().write(settings);
+        assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(OlderMemberException.class);
+        assertThat(link.isOlder()).isTrue();
 
-            // After a failure of gRPC, the member is greeted at once: it may have been replaced.
-            Eventually.until(() -> {
-                link.reconnect();
-                older.setSoTimeout(200);
-                try (Socket newer = older.accept()) {
-                    newer.getInputStream().readNBytes(Greeting.LENGTH);
-                    Members.answerGreeting(newer);
-                    Eventually.until(link::isOpen);
-                    return true;
-                } catch (IOException none) {
-                    return false;
-                }
-            });
-            assertThat(link.isOlder()).isFalse();
-        }
+        // After a failure of gRPC, the member is greeted at once: it may have been replaced.
+        link.reconnect();
+        greetBack(older, link);
+        assertThat(link.isOlder()).isFalse();
     }
 
     @Test
     void a_member_that_closes_the_connection_is_explained() throws Exception {
-        try (ServerSocket closing = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            CompletableFuture<Void> opened =
-                    members.link(closing.getLocalPort()).open();
-            closing.accept().close();
-            assertThatThrownBy(() -> answer(opened))
-                    .cause()
-                    .hasMessage("it closed the connection: does only one of both members use TLS?");
-        }
+        ServerSocket closing = members.listen();
+        CompletableFuture<Void> opened =
+                members.link(closing.getLocalPort()).open();
+        closing.accept().close();
+        assertThatThrownBy(() -> answer(opened))
+                .cause()
+                .hasMessage("it closed the connection: does only one of both members use TLS?");
     }
 
     @Test

@@ -3,25 +3,30 @@ package io.rollcall.raft.transport.link;
 import io.rollcall.raft.transport.link.LinkPort.OlderMembers;
 import io.rollcall.raft.transport.link.LinkPort.Requests;
 import io.rollcall.testkit.Eventually;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import javax.net.ServerSocketFactory;
 
 /** Opens ports and links on loopback, and closes them all. */
 public final class Members implements AutoCloseable {
-    /** A busy machine may outlast the product's limit for a greeting. */
     static final int PATIENCE_MILLIS = (int) Eventually.PATIENCE.toMillis();
 
-    public static final Wire PLAIN = new PlainWire(PATIENCE_MILLIS);
+    /** A busy machine may outlast the product's limits. A link connects again without a pause. */
+    static final Wire.Timing PATIENT = new Wire.Timing(PATIENCE_MILLIS, PATIENCE_MILLIS, 0);
+
+    public static final Wire PLAIN = new PlainWire(PATIENT);
 
     static final Requests ECHO = (from, kind, body, answer) -> answer.send(body);
 
@@ -34,9 +39,9 @@ public final class Members implements AutoCloseable {
     final BlockingQueue<byte[]> notices = new LinkedBlockingQueue<>();
 
     final ExecutorService writers = Executors.newCachedThreadPool();
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+    private final Deque<Closeable> opened = new ArrayDeque<>();
 
-    <T extends AutoCloseable> T closing(T made) {
+    <T extends Closeable> T closing(T made) {
         opened.push(made);
         return made;
     }
@@ -55,6 +60,17 @@ public final class Members implements AutoCloseable {
 
     MemberLink link(int port) {
         return link(PLAIN, port);
+    }
+
+    /** Opens a port at which the test itself accepts and answers. */
+    ServerSocket listen(ServerSocketFactory sockets) throws IOException {
+        ServerSocket listener = closing(sockets.createServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        listener.setSoTimeout(PATIENCE_MILLIS);
+        return listener;
+    }
+
+    ServerSocket listen() throws IOException {
+        return listen(ServerSocketFactory.getDefault());
     }
 
     /** Connects without a greeting. */
@@ -82,8 +98,8 @@ public final class Members implements AutoCloseable {
         return new MemberLink("n1", "n0", "127.0.0.1", port, PLAIN, Runnable::run, notice -> {}, () -> card);
     }
 
-    public static <T> T answer(CompletableFuture<T> request) throws Exception {
-        return request.get(1, TimeUnit.MINUTES);
+    public static <T> T answer(Future<T> request) throws Exception {
+        return request.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     static InetSocketAddress loopback(int port) {
@@ -91,13 +107,9 @@ public final class Members implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        for (AutoCloseable each : opened) {
-            try {
-                each.close();
-            } catch (Exception failed) {
-                throw new IllegalStateException(failed);
-            }
+    public void close() throws IOException {
+        for (Closeable each : opened) {
+            each.close();
         }
         writers.shutdown();
     }

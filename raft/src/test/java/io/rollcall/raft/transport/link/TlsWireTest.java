@@ -15,20 +15,17 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(value = 2, unit = TimeUnit.MINUTES)
 class TlsWireTest {
     @TempDir
     static Path folder = Path.of(".");
@@ -49,7 +46,7 @@ class TlsWireTest {
         return new TlsWire(
                 IdentityFiles.open(identity.key(), identity.certificate()).keyManager(),
                 TrustedFile.open(trusted.certificate()).trustManager(),
-                Members.PATIENCE_MILLIS);
+                Members.PATIENT);
     }
 
     private LinkPort port() throws Exception {
@@ -103,17 +100,16 @@ class TlsWireTest {
     @Test
     void a_link_to_a_member_that_does_not_read_can_be_closed() throws Exception {
         TlsWire wire = wire(ours, ours);
-        try (ServerSocket silent = new ServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            MemberLink link = members.link(wire, silent.getLocalPort());
-            CompletableFuture<Void> opened = link.open();
-            Socket accepted = members.closing(silent.accept());
-            Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
-            Members.answerGreeting(secured);
-            answer(opened);
-            CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
-            link.close();
-            assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
-        }
+        ServerSocket silent = members.listen();
+        MemberLink link = members.link(wire, silent.getLocalPort());
+        CompletableFuture<Void> opened = link.open();
+        Socket accepted = members.closing(silent.accept());
+        Socket secured = ((Wire.Accepted.Member) wire.accept(accepted)).socket();
+        Members.answerGreeting(secured);
+        answer(opened);
+        CompletableFuture<byte[]> request = link.request(0, new byte[15 << 20]);
+        link.close();
+        assertThatThrownBy(() -> answer(request)).hasCauseInstanceOf(IOException.class);
     }
 
     /** Like gRPC, which offers and accepts nothing but HTTP/2. */
@@ -125,47 +121,36 @@ class TlsWireTest {
 
     @Test
     void a_member_that_accepts_only_http2_is_of_an_older_release() throws Exception {
-        try (SSLServerSocket older = (SSLServerSocket) ours.serving()
-                .getServerSocketFactory()
-                .createServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            CompletableFuture<Void> opened =
-                    members.link(wire(ours, ours), older.getLocalPort()).open();
-            SSLSocket accepted = (SSLSocket) members.closing(older.accept());
-            speak(accepted, "h2");
-            accepted.startHandshake();
-            assertThatThrownBy(() -> answer(opened)).hasCauseInstanceOf(OlderMemberException.class);
-        }
+        ServerSocket older = members.listen(ours.serving().getServerSocketFactory());
+        CompletableFuture<Void> opened =
+                members.link(wire(ours, ours), older.getLocalPort()).open();
+        SSLSocket accepted = (SSLSocket) members.closing(older.accept());
+        speak(accepted, "h2");
+        accepted.startHandshake();
+        assertThatThrownBy(() -> answer(opened)).hasCauseInstanceOf(OlderMemberException.class);
     }
 
     @Test
     void only_a_client_that_offers_nothing_but_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
         SSLContext client = TestIdentity.trusting("TLS", ours);
-        try (SSLServerSocket grpc = (SSLServerSocket) ours.serving()
-                .getServerSocketFactory()
-                .createServerSocket(0, 1, Members.loopback(0).getAddress())) {
-            LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
-            SSLSocket browser =
-                    (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
-            speak(browser, "h2", "http/1.1");
-            assertThatThrownBy(browser::startHandshake).isInstanceOf(IOException.class);
+        ServerSocket grpc = members.listen(ours.serving().getServerSocketFactory());
+        LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+        SSLSocket browser =
+                (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
+        speak(browser, "h2", "http/1.1");
+        assertThatThrownBy(browser::startHandshake).isInstanceOf(IOException.class);
 
-            SSLSocket older =
-                    (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
-            speak(older, "h2");
-            CompletableFuture<?> handshake = CompletableFuture.runAsync(
-                    () -> {
-                        try {
-                            older.startHandshake();
-                        } catch (IOException failed) {
-                            throw new AssertionError(failed);
-                        }
-                    },
-                    members.writers);
-            SSLSocket passedOn = (SSLSocket) members.closing(grpc.accept());
-            speak(passedOn, "h2");
-            passedOn.startHandshake();
-            answer(handshake);
-            assertThat(older.getApplicationProtocol()).isEqualTo("h2");
-        }
+        SSLSocket older =
+                (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
+        speak(older, "h2");
+        Future<?> handshake = members.writers.submit(() -> {
+            older.startHandshake();
+            return null;
+        });
+        SSLSocket passedOn = (SSLSocket) members.closing(grpc.accept());
+        speak(passedOn, "h2");
+        passedOn.startHandshake();
+        answer(handshake);
+        assertThat(older.getApplicationProtocol()).isEqualTo("h2");
     }
 }
