@@ -1,19 +1,19 @@
 package io.rollcall.raft;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
+import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
-import com.tngtech.archunit.lang.ConditionEvents;
-import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,8 @@ class ArchitectureTest {
         ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     }
 
-    private static final String ENGINE = "org.apache.ratis.";
+    private static final DescribedPredicate<JavaClass> OF_THE_ENGINE = describe(
+            "of the engine", type -> type.getBaseComponentType().getName().startsWith("org.apache.ratis."));
 
     private static final Pattern BEHIND_THE_FACADE =
             Pattern.compile(".*/rollcall/raft/(disk|engine|group|transport|write)/.*");
@@ -41,26 +42,18 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.ratis..");
 
-    private static final ArchRule NO_ENGINE_IS_TO_BE_SEEN = methods()
-            .that()
-            .areDeclaredInClassesThat()
-            .arePublic()
+    private static final ArchRule NO_ENGINE_IS_TO_BE_SEEN = noMethods()
+            .that(describe("are visible", ArchitectureTest::isToBeSeen))
             .and()
             .areDeclaredInClassesThat()
             .resideInAnyPackage(
                     "io.rollcall.raft", "io.rollcall.raft.model", "io.rollcall.raft.entry", "io.rollcall.raft.recovery")
             .and()
             .areNotDeclaredIn(NoMetrics.class)
-            .should(new ArchCondition<>("show nothing of the engine") {
-                @Override
-                public void check(JavaMethod method, ConditionEvents events) {
-                    boolean seen = isToBeSeen(method)
-                            && (isOfTheEngine(method.getRawReturnType())
-                                    || method.getRawParameterTypes().stream()
-                                            .anyMatch(ArchitectureTest::isOfTheEngine));
-                    events.add(new SimpleConditionEvent(method, !seen, method.getFullName() + " shows the engine"));
-                }
-            });
+            .should()
+            .haveRawReturnType(OF_THE_ENGINE)
+            .orShould()
+            .haveRawParameterTypes(anyElementThat(OF_THE_ENGINE));
 
     private static boolean isToBeSeen(JavaMethod method) {
         for (JavaClass around = method.getOwner();
@@ -72,10 +65,6 @@ class ArchitectureTest {
         }
         return method.getModifiers().contains(JavaModifier.PUBLIC)
                 || method.getModifiers().contains(JavaModifier.PROTECTED);
-    }
-
-    private static boolean isOfTheEngine(JavaClass type) {
-        return type.getBaseComponentType().getName().startsWith(ENGINE);
     }
 
     @Test

@@ -16,6 +16,8 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegisterTest {
     private static final long DAY = Duration.ofDays(1).toMillis();
@@ -31,38 +33,22 @@ class RegisterTest {
         assertThat(node.shown("a").lease().serviceUpAtMillis()).isEqualTo(START);
     }
 
-    @Test
-    void a_newer_dirty_timestamp_replaces_what_is_held() {
+    @ParameterizedTest
+    @ValueSource(longs = {START, START + 1})
+    void other_content_with_an_equal_or_newer_dirty_timestamp_replaces_what_is_held(long dirty) {
         node.register(up("a"));
-        Instance newer = saying(up("a"), "newer").withLastDirtyTimestamp(START + 1);
-        node.register(newer);
-        assertThat(node.said("a")).isEqualTo(newer);
+        Instance other = saying(up("a"), "other").withLastDirtyTimestamp(dirty);
+        node.register(other);
+        assertThat(node.said("a")).isEqualTo(other);
     }
 
-    @Test
-    void an_equal_dirty_timestamp_with_other_content_replaces_what_is_held() {
-        node.register(up("a"));
-        node.register(saying(up("a"), "other"));
-        assertThat(node.said("a")).isEqualTo(saying(up("a"), "other"));
-    }
-
-    @Test
-    void the_same_content_again_only_renews() {
+    @ParameterizedTest(name = "older: {0}")
+    @ValueSource(booleans = {false, true})
+    void the_same_content_or_an_older_dirty_timestamp_only_renews(boolean isOlder) {
         node.register(up("a"));
         node.passSeconds(60);
-        assertThat(node.register(up("a"))).isEqualTo(RequestOutcome.DONE);
-        assertThat(node.changes).hasSize(1);
-        assertThat(node.shown("a").lease().registeredAtMillis()).isEqualTo(START);
-        node.passSeconds(89);
-        assertThat(node.has("a")).isTrue();
-    }
-
-    @Test
-    void an_older_dirty_timestamp_never_replaces_newer_and_only_renews() {
-        node.register(up("a"));
-        node.passSeconds(60);
-        Instance older = saying(up("a"), "older").withLastDirtyTimestamp(START - 1);
-        assertThat(node.register(older)).isEqualTo(RequestOutcome.DONE);
+        Instance again = isOlder ? saying(up("a"), "older").withLastDirtyTimestamp(START - 1) : up("a");
+        assertThat(node.register(again)).isEqualTo(RequestOutcome.DONE);
         assertThat(node.said("a")).isEqualTo(up("a"));
         assertThat(node.changes).hasSize(1);
         assertThat(node.shown("a").lease().registeredAtMillis()).isEqualTo(START);

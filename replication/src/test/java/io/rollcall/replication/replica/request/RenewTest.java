@@ -25,22 +25,14 @@ class RenewTest {
     }
 
     @Test
-    void renew_of_an_unknown_instance_answers_unknown() {
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
-    }
-
-    @Test
-    void renew_of_a_cancelled_instance_answers_unknown() {
-        node.register(up("a"));
-        node.cancel("a");
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
-    }
-
-    @Test
-    void renew_of_an_evicted_instance_answers_unknown() {
-        node.register(up("a"));
+    void renew_of_an_unknown_cancelled_or_evicted_instance_answers_unknown() {
+        assertThat(node.renew("a")).as("never registered").isEqualTo(RequestOutcome.NOT_FOUND);
+        node.register(up("cancelled"));
+        node.register(up("evicted"));
+        node.cancel("cancelled");
+        assertThat(node.renew("cancelled")).isEqualTo(RequestOutcome.NOT_FOUND);
         node.passSeconds(91);
-        assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
+        assertThat(node.renew("evicted")).isEqualTo(RequestOutcome.NOT_FOUND);
     }
 
     @Test

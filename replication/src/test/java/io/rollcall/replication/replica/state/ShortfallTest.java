@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 class ShortfallTest {
     private final TestNode large = new TestNode("a");
     private final TestNode small = new TestNode("b");
+    private final DistroProtocol atLarge = new DistroProtocol(large.replica);
+    private final DistroProtocol atSmall = new DistroProtocol(small.replica);
 
     ShortfallTest() {
         for (int i = 0; i < 10; i++) {
@@ -36,7 +38,7 @@ class ShortfallTest {
         Vector seen = small.replica.protocol().vector();
         Cursor after = null;
         do {
-            PeerAnswer.Part part = new DistroProtocol(large.replica).part(new PeerRequest.Pull(seen, false, after), 1);
+            PeerAnswer.Part part = atLarge.part(new PeerRequest.Pull(seen, false, after), 1);
             small.replica
                     .protocol()
                     .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
@@ -54,7 +56,7 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(new DistroProtocol(small.replica)
+        assertThat(atSmall
                         .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
                         .ready())
                 .isFalse();
@@ -65,11 +67,11 @@ class ShortfallTest {
         pull();
 
         PeerAnswer.Listing listing =
-                new DistroProtocol(large.replica).list(new DistroProtocol(small.replica).buckets());
-        PeerRequest.Repair repair = new DistroProtocol(small.replica).compare(large.replica.self(), listing);
+                atLarge.list(atSmall.buckets());
+        PeerRequest.Repair repair = atSmall.compare(large.replica.self(), listing);
         small.replica
                 .protocol()
-                .merge(new DistroProtocol(large.replica).repair(repair).records());
+                .merge(atLarge.repair(repair).records());
 
         assertThat(repair.absent()).isEmpty();
         assertThat(repair.wanted()).hasSize(4);

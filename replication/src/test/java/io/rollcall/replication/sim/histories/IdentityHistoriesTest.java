@@ -6,19 +6,26 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.sim.Machine;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with an incarnation or a name that is already in use. */
 class IdentityHistoriesTest {
-    @Test
-    void a_node_that_starts_with_a_used_incarnation_takes_another() {
-        Story story = Story.of(3);
-        Machine machine = story.machine(0);
-        story.register(machine, "a", Story.START, "a");
-        story.register(machine, "b", Story.START, "b");
+    private final Story story = Story.of(3);
+    private final Machine machine = story.machine(0);
+
+    /** Returns the identity that the node had. */
+    private NodeId crashAfterWriting(String... ids) {
+        List.of(ids).forEach(id -> story.register(machine, id, Story.START, id));
         story.pass(2);
         NodeId before = machine.replica().self();
         machine.crash();
+        return before;
+    }
+
+    @Test
+    void a_node_that_starts_with_a_used_incarnation_takes_another() {
+        NodeId before = crashAfterWriting("a", "b");
         story.pass(2);
         machine.start(story.cluster, before.incarnation());
         story.register(machine, "c", Story.START, "c");
@@ -36,12 +43,7 @@ class IdentityHistoriesTest {
 
     @Test
     void a_node_whose_clock_was_set_back_starts_above_its_former_life() {
-        Story story = Story.of(3);
-        Machine machine = story.machine(0);
-        story.register(machine, "a", Story.START, "a");
-        story.pass(2);
-        NodeId before = machine.replica().self();
-        machine.crash();
+        NodeId before = crashAfterWriting("a");
         story.pass(2);
         machine.start(story.cluster, before.incarnation() - 3_600_000);
         story.pass(15);
@@ -56,12 +58,7 @@ class IdentityHistoriesTest {
 
     @Test
     void one_that_was_set_back_and_started_alone_finds_its_way_back_too() {
-        Story story = Story.of(3);
-        Machine machine = story.machine(0);
-        story.register(machine, "a", Story.START, "a");
-        story.pass(2);
-        NodeId before = machine.replica().self();
-        machine.crash();
+        NodeId before = crashAfterWriting("a");
         story.cutOff(machine);
         machine.start(story.cluster, before.incarnation() - 3_600_000);
         story.pass(20);
@@ -84,7 +81,6 @@ class IdentityHistoriesTest {
 
     @Test
     void of_two_processes_with_one_name_the_older_steps_back_and_says_why() {
-        Story story = Story.of(3);
         Machine older = story.machine(0);
         story.register(older, "a", Story.START, "a");
         story.pass(2);

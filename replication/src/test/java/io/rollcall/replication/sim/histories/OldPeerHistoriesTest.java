@@ -44,6 +44,12 @@ class OldPeerHistoriesTest {
         at.replica().cancel(key(id), RequestOrigin.EUREKA_PEER);
     }
 
+    private void assertGoneAfterItsLease(String id) {
+        story.pass(95);
+        assertThat(story.shownNowhere(id)).isTrue();
+        story.allAgree();
+    }
+
     private Machine home(String id) {
         return "n0".equals(story.home(one, id)) ? one : other;
     }
@@ -117,11 +123,7 @@ class OldPeerHistoriesTest {
     void who_falls_silent_at_an_old_server_that_both_hear_is_gone_a_lease_later() {
         registersThroughPeer("a", Story.START);
         passRenewing(4, "a", List.of(Set.of(one, other)));
-
-        story.pass(95);
-
-        assertThat(story.shownNowhere("a")).isTrue();
-        story.allAgree();
+        assertGoneAfterItsLease("a");
     }
 
     @Test
@@ -148,10 +150,7 @@ class OldPeerHistoriesTest {
         registersThroughPeer("a", Story.START);
 
         cancelsThroughPeer(one, "a");
-        story.pass(95);
-
-        assertThat(story.shownNowhere("a")).isTrue();
-        story.allAgree();
+        assertGoneAfterItsLease("a");
     }
 
     @Test
@@ -193,10 +192,7 @@ class OldPeerHistoriesTest {
         registersThroughPeer(other, "a", Story.START);
         story.pass(1);
         assertThat(story.shownEverywhere("a")).isTrue();
-        story.pass(95);
-
-        assertThat(story.shownNowhere("a")).isTrue();
-        story.allAgree();
+        assertGoneAfterItsLease("a");
     }
 
     private boolean isHeardOnlyThroughIt(Machine at) {

@@ -35,32 +35,27 @@ class PartitionHistoriesTest {
         return story;
     }
 
-    @Test
-    void a_partition_longer_than_orphans_are_kept_ends_without_a_loss() {
-        Story story = apart(ORPHANED_AFTER);
-
-        for (int tenths = 0; tenths < 150; tenths++) {
+    private static void assertHealsWithoutLoss(Story story, int seconds) {
+        for (int tenths = 0; tenths < 10 * seconds; tenths++) {
             story.pass(0.1);
             assertThat(story.machine(0).replica().size()).isEqualTo(IDS.length);
         }
-
         assertThat(story.machine(1).replica().size()).isEqualTo(IDS.length);
-        assertThat(story.count(story.machine(0), ReplicationCounter.REFUTED)).isEqualTo(IDS.length);
         story.allAgree();
     }
 
     @Test
-    void nor_does_one_in_which_the_tombstones_of_the_orphans_were_forgotten_too() {
+    void a_partition_longer_than_orphans_are_kept_ends_without_a_loss() {
+        Story story = apart(ORPHANED_AFTER);
+        assertHealsWithoutLoss(story, 15);
+        assertThat(story.count(story.machine(0), ReplicationCounter.REFUTED)).isEqualTo(IDS.length);
+    }
+
+    @Test
+    void a_partition_longer_than_the_tombstones_of_orphans_are_kept_ends_without_a_loss() {
         Story story = apart(RETIRED_AFTER);
         assertThat(story.machine(1).replica().protocol().records()).isEmpty();
-
-        for (int tenths = 0; tenths < 250; tenths++) {
-            story.pass(0.1);
-            assertThat(story.machine(0).replica().size()).isEqualTo(IDS.length);
-        }
-
-        assertThat(story.machine(1).replica().size()).isEqualTo(IDS.length);
-        story.allAgree();
+        assertHealsWithoutLoss(story, 25);
     }
 
     @Test

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts that hang or lose power. They refuse no connections, and their clients wait before they use another node. */
 class SilentHomeHistoriesTest {
@@ -48,7 +50,12 @@ class SilentHomeHistoriesTest {
         }
     }
 
-    private static void restart(Story story, Machine machine) {
+    private void assertGoneAfter(int seconds, String id) {
+        story.pass(seconds);
+        assertThat(story.shownNowhere(id)).isTrue();
+    }
+
+    private void restart(Machine machine) {
         machine.crash();
         story.pass(2);
         machine.start(story.cluster);
@@ -59,15 +66,17 @@ class SilentHomeHistoriesTest {
         from.running().peers(Set.of(to.address()));
     }
 
-    @Test
-    void instances_of_a_host_that_lost_power_stay_listed_for_the_set_time() {
+    @ParameterizedTest(name = "a node has no link to the home: {0}")
+    @ValueSource(booleans = {false, true})
+    void instances_of_a_host_that_lost_power_stay_listed_for_the_set_time(boolean lacksLink) {
+        if (lacksLink) {
+            linkOnly(other, one);
+        }
         register("k");
         home.goDark();
 
         passListed(HELD - 2, "k");
-        story.pass(5);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(5, "k");
         assertThat(story.count(one, ReplicationCounter.HOME_HELD)).isOne();
     }
 
@@ -77,9 +86,7 @@ class SilentHomeHistoriesTest {
         home.crash();
 
         passListed(LEASE - 3, "k");
-        story.pass(6);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(6, "k");
         assertThat(story.count(one, ReplicationCounter.HOME_HELD)).isZero();
     }
 
@@ -94,9 +101,7 @@ class SilentHomeHistoriesTest {
 
         passListed(HELD - 62, "k");
         assertThat(story.shows(home, "k")).as("the new life lists it too").isTrue();
-        story.pass(5);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(5, "k");
     }
 
     @Test
@@ -106,9 +111,7 @@ class SilentHomeHistoriesTest {
         story.pass(7);
         home.crash();
 
-        story.pass(LEASE + 3);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(LEASE + 3, "k");
     }
 
     @Test
@@ -144,8 +147,7 @@ class SilentHomeHistoriesTest {
         assertThat(story.renew(one, "k")).isEqualTo(RequestOutcome.DONE);
         story.pass(LEASE - 3);
         assertThat(story.shownEverywhere("k")).isTrue();
-        story.pass(6);
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(6, "k");
     }
 
     @Test
@@ -154,26 +156,13 @@ class SilentHomeHistoriesTest {
         home.goDark();
         passListed(100, "k");
 
-        restart(story, one);
+        restart(one);
         passListed(20, "k");
-        restart(story, other);
+        restart(other);
         passListed(20, "k");
 
         assertThat(story.shownEverywhere("k")).isTrue();
-        story.pass(HELD - 140);
-        assertThat(story.shownNowhere("k")).isTrue();
-    }
-
-    @Test
-    void a_node_that_has_no_link_to_the_home_lists_what_the_others_list() {
-        linkOnly(other, one);
-        register("k");
-        home.goDark();
-
-        passListed(HELD - 2, "k");
-        story.pass(5);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(HELD - 140, "k");
     }
 
     @Test
@@ -183,9 +172,7 @@ class SilentHomeHistoriesTest {
         register("k");
         home.goDark();
 
-        story.pass(LEASE + 3);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(LEASE + 3, "k");
     }
 
     @Test
@@ -195,9 +182,7 @@ class SilentHomeHistoriesTest {
         story.pass(40);
         home.crash();
 
-        story.pass(LEASE + 3);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(LEASE + 3, "k");
     }
 
     @Test
@@ -234,8 +219,7 @@ class SilentHomeHistoriesTest {
         story.pass(20);
 
         assertThat(story.shows(one, "k")).isFalse();
-        story.pass(HELD - LEASE);
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(HELD - LEASE, "k");
     }
 
     @Test
@@ -269,14 +253,11 @@ class SilentHomeHistoriesTest {
         });
 
         one.replica().releaseSilentHomes();
-        story.pass(3);
-
-        assertThat(story.shownNowhere("k")).isTrue();
+        assertGoneAfter(3, "k");
         assertThat(other.replica().protection()).isEqualTo(Protection.NONE);
-        restart(story, one);
+        restart(one);
         for (int second = 0; second < HELD; second++) {
-            story.pass(1);
-            assertThat(story.shownNowhere("k")).isTrue();
+            assertGoneAfter(1, "k");
         }
     }
 
