@@ -5,7 +5,6 @@ import static io.rollcall.raft.Stores.awaitSeq;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.entry;
 import static io.rollcall.raft.Stores.eventually;
-import static io.rollcall.raft.Stores.eventuallyDone;
 import static io.rollcall.raft.Stores.fill;
 import static io.rollcall.raft.Stores.key;
 import static io.rollcall.raft.Stores.propose;
@@ -37,11 +36,11 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,7 +67,8 @@ class GroupTest {
 
     @Test
     void any_member_takes_writes_and_shows_each_write_that_it_has_confirmed() {
-        stores.startAll();
+        // A follower then gives up its leader only after a silence that is longer than the limit of a request.
+        stores.election(Duration.ofSeconds(2)).startAll();
         RaftStore follower = stores.follower();
         Committed done = committed(follower, register("x"));
 
@@ -83,8 +83,11 @@ class GroupTest {
             assertThat(Stores.barrier(store)).isInstanceOf(ProposeResult.Committed.class);
             assertThat(entry(store, "x").version()).isEqualTo(done.version());
             assertThat(store.status().members()).hasSize(3);
-            await(() -> store.status().leader() != null);
-            await(() -> store.status().reachesMajority());
+            stores.atLeader(leader -> {
+                Stores.barrier(store);
+                assertThat(store.status().leader()).isNotNull();
+                assertThat(store.status().reachesMajority()).isTrue();
+            });
         }
     }
 
@@ -159,15 +162,15 @@ class GroupTest {
                 .containsExactlyInAnyOrderElementsOf(stores.leader().copy().entries()));
     }
 
-    /** Sends the batch to the leader with a new call id, and again if the leader changes meanwhile. */
-    private List<ProposeResult> written(byte[] batch) {
-        RaftClientReply reply = Eventually.present("a leader takes the batch", () -> {
-            EngineClient client = stores.leader().engine().orElseThrow().client();
-            return client.write(client.self(), client.nextCall(), batch)
-                    .handle((answer, failure) -> Optional.ofNullable(answer).filter(RaftClientReply::isSuccess))
-                    .get();
+    /** Sends the batch with a new call id, so that the leader takes it for a new request. */
+    private void assertAnswered(byte[] batch, ProposeResult expected) {
+        stores.atLeader(leader -> {
+            EngineClient client = leader.engine().orElseThrow().client();
+            CompletableFuture<RaftClientReply> reply = client.write(client.self(), client.nextCall(), batch);
+            assertThat(reply).succeedsWithin(Eventually.PATIENCE).matches(RaftClientReply::isSuccess);
+            ByteBuffer results = reply.join().getMessage().getContent().asReadOnlyByteBuffer();
+            assertThat(BatchCodec.readResults(results)).containsExactly(expected);
         });
-        return BatchCodec.readResults(reply.getMessage().getContent().asReadOnlyByteBuffer());
     }
 
     @Test
@@ -177,16 +180,14 @@ class GroupTest {
         stores.startAll();
         RaftStore leader = stores.leader();
         committed(leader, Command.register(Stores.instance("x").withStatus(InstanceStatus.DOWN), Expected.ANYTHING));
-        List<ProposeResult> first = written(batch);
-        assertThat(first).containsExactly(new ProposeResult.Committed(2, 2));
-        // Uses another call id, so that the leader takes the batch for a new request.
-        assertThat(written(batch)).isEqualTo(first);
+        assertAnswered(batch, new Committed(2, 2));
+        assertAnswered(batch, new Committed(2, 2));
 
         stores.all().forEach(store -> awaitSeq(store, 2));
         stores.all().forEach(store -> store.snapshot().join());
         stores.stopAll();
         stores.startAll();
-        assertThat(written(batch)).isEqualTo(first);
+        assertAnswered(batch, new Committed(2, 2));
         assertThat(stores.leader().status().seq()).isEqualTo(2);
     }
 
@@ -248,14 +249,14 @@ class GroupTest {
         awaitSeq(joiner, 60);
         await(joiner, State.RUNNING);
         committed(joiner, register("by the new one"));
-        await(() -> joiner.status().members().size() == 4);
+        assertThat(joiner.status().members()).hasSize(4);
 
         String removed = stores.other(leader).status().self();
-        stores.change(leading -> leading.remove(removed));
-        Eventually.asserted(() -> assertThat(leader.status().members())
+        RaftStore changed = stores.change(leading -> leading.remove(removed));
+        assertThat(changed.status().members())
                 .extracting(MemberAt::id)
                 .hasSize(3)
-                .doesNotContain(removed));
+                .doesNotContain(removed);
         assertThat(leader.remove("nobody").join()).isInstanceOf(MembershipResult.Refused.class);
         committed(leader, register("after"));
         await(stores.get(removed), State.JOINING);
@@ -269,8 +270,9 @@ class GroupTest {
         stores.eventuallyLeads(others.get(0));
         stores.stop(others.get(1));
 
-        Eventually.asserted(() -> {
+        stores.atLeader(before -> {
             stores.eventuallyLeads(others.get(0));
+            Stores.barrier(stores.get("n0")); // n0 has a connection to the leader now.
             GroupSurvey survey = GroupSurvey.run(stores.settings("n0", stores.members()), asking);
             assertThat(survey.leader().map(leader -> leader.id().toString())).hasValue(others.get(0));
             assertThat(survey.silent()).isEmpty();
@@ -280,12 +282,12 @@ class GroupTest {
     @Test
     void the_leader_hands_over_to_the_named_member() {
         stores.startAll();
-        RaftStore follower = stores.follower();
-        String id = follower.status().self();
-
-        eventuallyDone(() -> stores.leader().transfer(id));
-        await(() -> follower.status().role() == Role.LEADER);
-        eventually(follower, register("x"));
+        RaftStore former = stores.atLeader(leader -> {
+            RaftStore follower = stores.other(leader);
+            assertThat(leader.transfer(follower.status().self()).join()).isInstanceOf(MembershipResult.Done.class);
+            assertThat(follower.status().role()).isEqualTo(Role.LEADER);
+        });
+        eventually(stores.other(former), register("x"));
     }
 
     @Test
@@ -405,18 +407,17 @@ class GroupTest {
     @Test
     void an_add_has_the_same_checks_as_the_settings() {
         stores.startAll();
-        RaftStore leader = stores.leader();
         String taken = stores.members().get(0).address();
         int port = stores.members().get(0).port();
 
-        assertRefused(leader, new Member("x", "10.0.0.9", 9_761), "not on loopback", "TLS");
-        assertRefused(leader, new Member("x", "127.0.0.1", port), "two raft members have the address " + taken);
-        assertThat(leader.status().members()).hasSize(3);
+        // The check does not take this spelling for loopback, and no connection to it would leave this machine.
+        assertRefused(new Member("x", "::ffff:127.0.0.1", Ports.refusing()), "not on loopback", "TLS");
+        assertRefused(new Member("x", "127.0.0.1", port), "two raft members have the address " + taken);
+        assertThat(stores.leader().status().members()).hasSize(3);
     }
 
-    private static void assertRefused(RaftStore store, Member member, String... words) {
-        // On a busy machine, the first refusal may be that no leader is known.
-        Eventually.asserted(() -> assertThat(store.add(member).join())
+    private void assertRefused(Member member, String... words) {
+        stores.atLeader(leader -> assertThat(leader.add(member).join())
                 .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
                         .contains(words)));
     }

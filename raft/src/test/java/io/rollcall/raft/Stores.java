@@ -33,8 +33,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
@@ -48,9 +48,6 @@ public final class Stores implements AutoCloseable {
 
     /** The election timeout of a member that must start no election by itself. */
     public static final Duration NEVER = Duration.ofMinutes(10);
-
-    /** For a request that must succeed. On a busy machine, a disk or an election may outlast the product's limit. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     static {
         // Tests run side by side, and an engine whose log one of them closes throws on threads of its own.
@@ -208,34 +205,55 @@ public final class Stores implements AutoCloseable {
     }
 
     /**
-     * Asks the leader to change the members, and asserts that it does so at the first request. Only a busy machine
-     * excuses a refusal: the leader has lost its term meanwhile, or a time limit of the product has passed.
+     * Runs assertions at the leader, and returns the leader at which they held. Only a busy machine excuses a failed
+     * attempt: the leader has lost its term meanwhile, or a time limit of the product has passed.
      */
-    public void change(Function<RaftStore, CompletableFuture<MembershipResult>> request) {
-        long term = leader().status().term();
-        RaftStore leader = leader();
-        long began = System.nanoTime();
-        MembershipResult result = request.apply(leader).join();
-        boolean isLate = System.nanoTime() - began >= RaftSettings.TIME_LIMIT.toNanos();
-        if (!isLate && leads(leader) && leader.status().term() == term) {
-            assertThat(result).isInstanceOf(MembershipResult.Done.class);
-        } else if (result instanceof MembershipResult.Refused) {
-            eventuallyDone(() -> request.apply(leader()));
+    public RaftStore atLeader(Consumer<RaftStore> assertions) {
+        long first = System.nanoTime();
+        while (true) {
+            long term = leader().status().term();
+            RaftStore leader = leader();
+            long began = System.nanoTime();
+            try {
+                assertions.accept(leader);
+                return leader;
+            } catch (AssertionError failed) {
+                long now = System.nanoTime();
+                boolean isExcused = now - began >= RaftSettings.TIME_LIMIT.toNanos()
+                        || !leads(leader)
+                        || all().stream().anyMatch(store -> store.status().term() > term);
+                if (!isExcused || now - first > Eventually.PATIENCE.toNanos()) {
+                    throw failed;
+                }
+            }
         }
     }
 
-    /** Repeats a change until it is done. An attempt that was refused because the leader changed may have done it. */
-    public static void eventuallyDone(Supplier<CompletableFuture<MembershipResult>> change) {
+    /** Asserts that the leader changes the members at the first undisturbed request, and returns that leader. */
+    public RaftStore change(Function<RaftStore, CompletableFuture<MembershipResult>> request) {
+        return atLeader(isDone(request));
+    }
+
+    /** Repeats a change until it is done, for a member that may not answer yet. */
+    public void eventuallyChange(Function<RaftStore, CompletableFuture<MembershipResult>> request) {
+        Consumer<RaftStore> attempt = isDone(request);
+        Eventually.asserted(() -> attempt.accept(leader()));
+    }
+
+    /** Only a leader that has lost its term may have made the change and refused the request. */
+    private Consumer<RaftStore> isDone(Function<RaftStore, CompletableFuture<MembershipResult>> request) {
+        long term = leader().status().term();
         AtomicBoolean isRepeated = new AtomicBoolean();
-        Eventually.asserted(() -> {
-            MembershipResult result = change.get().join();
+        return leader -> {
+            MembershipResult result = request.apply(leader).join();
             boolean wasDone = isRepeated.getAndSet(true)
+                    && leader.status().term() > term
                     && result instanceof MembershipResult.Refused refused
                     && refused.why().matches("\\S+ is (a member already|no member;.*)");
             if (!wasDone) {
                 assertThat(result).isInstanceOf(MembershipResult.Done.class);
             }
-        });
+        };
     }
 
     public RaftStore follower() {
@@ -318,11 +336,11 @@ public final class Stores implements AutoCloseable {
 
     /** Proposes with a time limit that no group with a majority reaches. */
     public static CompletableFuture<ProposeResult> patiently(RaftStore store, Command command) {
-        return store.propose(command, PATIENCE);
+        return store.propose(command, Eventually.PATIENCE);
     }
 
     public static ProposeResult barrier(RaftStore store) {
-        return store.barrier(PATIENCE).join();
+        return store.barrier(Eventually.PATIENCE).join();
     }
 
     /** Commits a command at a store that may still be joining its group, or restarting its engine. */

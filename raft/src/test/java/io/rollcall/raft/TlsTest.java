@@ -56,7 +56,10 @@ public class TlsTest {
         MutualTls strange = identity(directory, "strange");
         try (Stores stores = new Stores(directory, 3).with(ours).startAll()) {
             eventually(stores.follower(), register("x"));
-            stores.eventuallyLeads("n2");
+            stores.atLeader(leader -> {
+                leader.transfer("n2").join();
+                assertThat(stores.leader()).isSameAs(stores.get("n2"));
+            });
 
             // The stranger knows the cluster's name and a member's address, but has a certificate that it signed
             // itself.

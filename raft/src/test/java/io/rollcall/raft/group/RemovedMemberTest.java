@@ -3,7 +3,6 @@ package io.rollcall.raft.group;
 import static io.rollcall.raft.Stores.await;
 import static io.rollcall.raft.Stores.committed;
 import static io.rollcall.raft.Stores.eventually;
-import static io.rollcall.raft.Stores.eventuallyDone;
 import static io.rollcall.raft.Stores.propose;
 import static io.rollcall.raft.Stores.register;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -128,7 +127,7 @@ class RemovedMemberTest {
         await(restarted, State.JOINING);
         assertThat(restarted.status().why()).contains(member.id() + ", was removed from its group");
 
-        eventuallyDone(() -> stores.leader().add(member));
+        stores.eventuallyChange(leader -> leader.add(member));
         await(restarted, State.RUNNING);
         eventually(restarted, register("after"));
     }

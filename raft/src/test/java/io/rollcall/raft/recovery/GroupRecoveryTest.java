@@ -47,13 +47,6 @@ class GroupRecoveryTest {
         this.stores = new Stores(directory, 3);
     }
 
-    /** Registers instances. A busy machine may lose a leader at any time. */
-    private void register(int count) {
-        for (int i = 0; i < count; i++) {
-            eventually(stores.leader(), Stores.register("i" + i));
-        }
-    }
-
     private void recover(String id, List<Member> invited) throws IOException {
         try (GroupRecovery recovery = GroupRecovery.open(List.of(stores.directory(id)))) {
             recovery.run("recovered", invited, stores.directory(id).resolve("old"));
@@ -63,7 +56,7 @@ class GroupRecoveryTest {
     @Test
     void the_survivor_keeps_its_entries_takes_writes_and_new_members_join() throws IOException {
         stores.startAll();
-        register(20);
+        Stores.fill(stores.leader(), "i", 20);
         eventually(stores.leader(), new Command.SetOverride(key("i3"), InstanceStatus.DOWN, Expected.ANYTHING));
         RaftStore survivor = stores.get("n0");
         Stores.awaitSeq(survivor, 21);
@@ -83,7 +76,7 @@ class GroupRecoveryTest {
         RaftStore joiner = stores.start("n1");
         await(joiner, State.JOINING);
         assertThat(joiner.status().why()).contains("rollcall raft add n1");
-        Stores.eventuallyDone(() -> recovered.add(added));
+        stores.eventuallyChange(leader -> leader.add(added));
         await(joiner, State.RUNNING);
 
         // This one was named in the recovery.
@@ -116,7 +109,7 @@ class GroupRecoveryTest {
     @Test
     void the_lost_members_come_back_and_do_not_disturb_the_new_group() throws IOException {
         stores.startAll();
-        register(3);
+        Stores.fill(stores.leader(), "i", 3);
         Stores.awaitSeq(stores.get("n0"), 3);
         stores.stopAll();
         recover("n0", List.of());

@@ -222,7 +222,9 @@ public final class MemberLink implements Closeable {
             return CompletableFuture.failedFuture(new IOException("this member stops"));
         }
         Exception last = failure;
-        if (last != null && (LinkThreads.nanos() - attemptedAt) / 1_000_000 < wire.timing().pauseMillis()) {
+        if (last != null
+                && (LinkThreads.nanos() - attemptedAt) / 1_000_000
+                        < wire.timing().pauseMillis()) {
             return CompletableFuture.failedFuture(last);
         }
         CompletableFuture<Open> opened = new CompletableFuture<>();

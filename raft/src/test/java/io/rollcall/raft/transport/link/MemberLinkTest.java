@@ -181,8 +181,7 @@ class MemberLinkTest {
     @Test
     void a_member_that_closes_the_connection_is_explained() throws Exception {
         ServerSocket closing = members.listen();
-        CompletableFuture<Void> opened =
-                members.link(closing.getLocalPort()).open();
+        CompletableFuture<Void> opened = members.link(closing.getLocalPort()).open();
         closing.accept().close();
         assertThatThrownBy(() -> answer(opened))
                 .cause()

@@ -56,8 +56,7 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(atSmall
-                        .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
+        assertThat(atSmall.part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
                         .ready())
                 .isFalse();
     }
@@ -66,12 +65,9 @@ class ShortfallTest {
     void a_digest_round_does_not_take_what_was_left_out_for_deleted() {
         pull();
 
-        PeerAnswer.Listing listing =
-                atLarge.list(atSmall.buckets());
+        PeerAnswer.Listing listing = atLarge.list(atSmall.buckets());
         PeerRequest.Repair repair = atSmall.compare(large.replica.self(), listing);
-        small.replica
-                .protocol()
-                .merge(atLarge.repair(repair).records());
+        small.replica.protocol().merge(atLarge.repair(repair).records());
 
         assertThat(repair.absent()).isEmpty();
         assertThat(repair.wanted()).hasSize(4);
