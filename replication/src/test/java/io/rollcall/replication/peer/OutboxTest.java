@@ -13,7 +13,6 @@ import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerCodec;
-import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.replication.wire.WireLimits;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
@@ -80,8 +79,7 @@ class OutboxTest {
         outbox.offer(write(1, "sent"));
         outbox.take();
         assertThat(outbox.again(List.of(new InstanceKey("ORDERS", "another")))).isNull();
-        PeerRequest.Batch again = outbox.again(List.of(new InstanceKey("ORDERS", "sent")));
-        assertThat(again).isNotNull();
+        assertThat(outbox.again(List.of(new InstanceKey("ORDERS", "sent")))).isNotNull();
         assertThat(outbox.again(List.of(new InstanceKey("ORDERS", "sent")))).isNull();
     }
 

@@ -7,10 +7,7 @@ import java.net.Socket;
 public sealed interface Wire permits PlainWire, TlsWire {
     Timing timing();
 
-    /**
-     * @param greetingMillis limit of each read until the greeting is complete. Afterwards, a connection may be silent
-     * @param pauseMillis minimum time between two attempts to connect
-     */
+    /** The limits for connecting and for each read of a greeting, and the minimum time between two attempts. */
     record Timing(int connectMillis, int greetingMillis, int pauseMillis) {}
 
     /** Makes the first handshake of the caller. */
