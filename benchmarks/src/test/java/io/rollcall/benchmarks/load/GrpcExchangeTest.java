@@ -17,7 +17,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Runs against a minimal HTTP/2 server. */
@@ -38,7 +37,11 @@ class GrpcExchangeTest {
     /** The error code of a reset after each answer; negative for no reset. */
     private volatile int reset = -1;
 
-    GrpcExchangeTest() throws IOException {}
+    GrpcExchangeTest() throws IOException {
+        Thread thread = new Thread(this::serve, "server");
+        thread.setDaemon(true);
+        thread.start();
+    }
 
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Frame(int kind, int flags, int stream, byte[] content) {
@@ -49,15 +52,9 @@ class GrpcExchangeTest {
         }
     }
 
-    @BeforeEach
-    void open() {
-        Thread thread = new Thread(this::serve, "server");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     private void serve() {
         try (Socket socket = door.accept()) {
+            socket.setTcpNoDelay(true);
             DataInputStream in = new DataInputStream(socket.getInputStream());
             in.readNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
             OutputStream out = socket.getOutputStream();
