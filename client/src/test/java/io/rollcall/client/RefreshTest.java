@@ -26,6 +26,9 @@ class RefreshTest {
     private static final Instance TWO = up("ORDERS", "o-2");
     private static final Instance STOCK = up("STOCK", "s-1");
 
+    /** Tests that need another first list replace it. */
+    private ClientRig rig = rig(listed(full(ONE)));
+
     private static ClientSettings.Builder settings() {
         return ClientSettings.builder().server("http://a/eureka/");
     }
@@ -38,7 +41,7 @@ class RefreshTest {
         servers.answer("a", request -> request.equals(FULL) ? full : delta);
     }
 
-    private static void answers(ClientRig rig, RegistryReply full, RegistryReply delta) {
+    private void answers(RegistryReply full, RegistryReply delta) {
         answers(rig.servers, full, delta);
         rig.servers.takeRequests();
     }
@@ -49,7 +52,7 @@ class RefreshTest {
 
     @Test
     void a_client_reads_the_full_list_first_and_is_ready_then() {
-        ClientRig rig = rig(listed(full(ONE, TWO, STOCK)));
+        rig = rig(listed(full(ONE, TWO, STOCK)));
 
         assertThat(rig.servers.takeRequests()).containsExactly(FULL);
         assertThat(rig.client.application("orders")).containsExactly(ONE, TWO);
@@ -60,9 +63,9 @@ class RefreshTest {
 
     @Test
     void a_client_reads_a_delta_each_interval() {
-        ClientRig rig = rig(listed(full(ONE, STOCK)));
+        rig = rig(listed(full(ONE, STOCK)));
         Instance downNow = ONE.withStatus(InstanceStatus.DOWN).withLastDirtyTimestamp(7);
-        answers(rig, DOWN, listed(answer(hash(downNow, TWO), added(downNow), added(TWO), deleted(STOCK))));
+        answers(DOWN, listed(answer(hash(downNow, TWO), added(downNow), added(TWO), deleted(STOCK))));
 
         rig.advance(Duration.ofSeconds(30));
 
@@ -79,9 +82,9 @@ class RefreshTest {
 
     @Test
     void repeated_changes_in_a_delta_have_no_effect() {
-        ClientRig rig = rig(listed(full(ONE, STOCK)));
+        rig = rig(listed(full(ONE, STOCK)));
         Directory before = rig.client.directory();
-        answers(rig, DOWN, listed(answer(hash(ONE, STOCK), added(ONE), deleted(TWO))));
+        answers(DOWN, listed(answer(hash(ONE, STOCK), added(ONE), deleted(TWO))));
 
         rig.advance(Duration.ofSeconds(30));
 
@@ -91,8 +94,7 @@ class RefreshTest {
 
     @Test
     void a_delta_with_a_wrong_hash_is_dropped_and_the_full_list_is_read() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, listed(full(ONE, STOCK)), listed(answer("UP_2_", deleted(ONE))));
+        answers(listed(full(ONE, STOCK)), listed(answer("UP_2_", deleted(ONE))));
 
         rig.advance(Duration.ofSeconds(30));
 
@@ -103,8 +105,8 @@ class RefreshTest {
 
     @Test
     void a_delta_with_a_wrong_hash_leaves_no_trace_if_the_full_list_fails() {
-        ClientRig rig = rig(listed(full(ONE, TWO)));
-        answers(rig, DOWN, listed(answer("UP_5_", deleted(ONE))));
+        rig = rig(listed(full(ONE, TWO)));
+        answers(DOWN, listed(answer("UP_5_", deleted(ONE))));
 
         rig.advance(Duration.ofSeconds(30));
 
@@ -114,9 +116,8 @@ class RefreshTest {
 
     @Test
     void a_server_without_deltas_is_asked_for_the_full_list() {
-        ClientRig rig = rig(listed(full(ONE)));
         for (RegistryReply none : new RegistryReply[] {new RegistryReply.Refused(403), new RegistryReply.Unknown()}) {
-            answers(rig, listed(full(ONE, TWO)), none);
+            answers(listed(full(ONE, TWO)), none);
             rig.advance(Duration.ofSeconds(30));
             assertThat(rig.servers.takeRequests()).containsExactly(DELTA, FULL);
             assertThat(rig.client.freshness().stale()).isFalse();
@@ -125,17 +126,16 @@ class RefreshTest {
 
     @Test
     void failing_servers_are_not_asked_for_the_full_list() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, new RegistryReply.Refused(503), new RegistryReply.Refused(503));
+        answers(new RegistryReply.Refused(503), new RegistryReply.Refused(503));
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.servers.takeRequests()).containsOnly(DELTA);
     }
 
     @Test
     void an_invalid_answer_keeps_the_known_instances() {
-        ClientRig rig = rig(listed(full(ONE, TWO)));
+        rig = rig(listed(full(ONE, TWO)));
         Directory before = rig.client.directory();
-        answers(rig, WEB_PAGE, WEB_PAGE);
+        answers(WEB_PAGE, WEB_PAGE);
 
         rig.advance(Duration.ofMinutes(10));
 
@@ -146,8 +146,8 @@ class RefreshTest {
 
     @Test
     void look_ups_continue_and_report_the_age_while_every_server_is_down() {
-        ClientRig rig = rig(listed(full(ONE, TWO)));
-        answers(rig, DOWN, DOWN);
+        rig = rig(listed(full(ONE, TWO)));
+        answers(DOWN, DOWN);
 
         rig.advance(Duration.ofHours(2));
 
@@ -158,11 +158,10 @@ class RefreshTest {
 
     @Test
     void the_full_list_is_read_after_an_outage_longer_than_the_delta_history() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, DOWN, DOWN);
+        answers(DOWN, DOWN);
         rig.advance(Duration.ofMinutes(3));
 
-        answers(rig, listed(full(TWO)), listed(answer(hash(ONE))));
+        answers(listed(full(TWO)), listed(answer(hash(ONE))));
         rig.advance(Duration.ofSeconds(30));
 
         assertThat(rig.servers.takeRequests().get(0)).isEqualTo(FULL);
@@ -171,9 +170,9 @@ class RefreshTest {
 
     @Test
     void a_failed_refresh_is_retried_before_the_next_interval() {
-        ClientRig rig = rig(DOWN);
+        rig = rig(DOWN);
         assertThat(rig.client.freshness().source()).isEqualTo(Freshness.Source.NONE);
-        answers(rig, listed(full(ONE)), DOWN);
+        answers(listed(full(ONE)), DOWN);
 
         rig.advance(Duration.ofSeconds(1));
 
@@ -182,8 +181,7 @@ class RefreshTest {
 
     @Test
     void a_suddenly_empty_list_is_accepted_only_after_two_minutes() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, listed(full()), listed(answer("")));
+        answers(listed(full()), listed(answer("")));
 
         rig.advance(Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE);
@@ -198,13 +196,13 @@ class RefreshTest {
     @Test
     void the_list_of_a_restarted_server_is_accepted_when_half_of_the_instances_are_back() {
         Instance three = up("ORDERS", "o-3");
-        ClientRig rig = rig(listed(full(ONE, TWO, three)));
-        answers(rig, listed(full(STOCK)), listed(answer("UP_1_", added(STOCK))));
+        rig = rig(listed(full(ONE, TWO, three)));
+        answers(listed(full(STOCK)), listed(answer("UP_1_", added(STOCK))));
         rig.advance(Duration.ofMinutes(2));
         assertThat(rig.client.application("ORDERS")).hasSize(3);
         assertThat(rig.client.freshness().stale()).isTrue();
 
-        answers(rig, listed(full(STOCK, ONE)), listed(answer("UP_2_", added(STOCK), added(ONE))));
+        answers(listed(full(STOCK, ONE)), listed(answer("UP_2_", added(STOCK), added(ONE))));
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.client.application("ORDERS")).containsExactly(ONE);
         assertThat(rig.client.freshness().stale()).isFalse();
@@ -212,20 +210,19 @@ class RefreshTest {
 
     @Test
     void a_delta_may_remove_a_few_instances_at_once() {
-        ClientRig rig = rig(listed(full(ONE, TWO, STOCK)));
-        answers(rig, DOWN, listed(answer("", deleted(ONE), deleted(TWO), deleted(STOCK))));
+        rig = rig(listed(full(ONE, TWO, STOCK)));
+        answers(DOWN, listed(answer("", deleted(ONE), deleted(TWO), deleted(STOCK))));
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.client.directory().size()).isZero();
     }
 
     @Test
     void the_time_of_distrust_restarts_after_an_accepted_list() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, listed(full()), listed(answer("")));
+        answers(listed(full()), listed(answer("")));
         rig.advance(Duration.ofSeconds(100));
-        answers(rig, listed(full(ONE)), DOWN);
+        answers(listed(full(ONE)), DOWN);
         rig.advance(Duration.ofMinutes(1));
-        answers(rig, listed(full()), listed(answer("")));
+        answers(listed(full()), listed(answer("")));
 
         rig.advance(Duration.ofSeconds(100));
 
@@ -234,7 +231,7 @@ class RefreshTest {
 
     @Test
     void a_client_without_data_accepts_an_empty_list_at_once() {
-        ClientRig rig = rig(listed(full()));
+        rig = rig(listed(full()));
 
         assertThat(rig.ended(rig.client.readyAsync())).isTrue();
         assertThat(rig.client.freshness().stale()).isFalse();
@@ -242,7 +239,7 @@ class RefreshTest {
 
     @Test
     void another_server_is_asked_before_an_empty_list_counts() {
-        ClientRig rig = new ClientRig(settings().server("http://b/eureka/"), servers -> {
+        rig = new ClientRig(settings().server("http://b/eureka/"), servers -> {
             servers.answer("a", listed(full(ONE)));
             servers.answer("b", listed(full(ONE)));
         });
@@ -260,8 +257,7 @@ class RefreshTest {
 
     @Test
     void a_manual_refresh_joins_the_current_round() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, DOWN, listed(answer("UP_1_")));
+        answers(DOWN, listed(answer("UP_1_")));
         rig.servers.hold();
 
         CompletionStage<Void> one = rig.client.refreshAsync();
@@ -276,15 +272,13 @@ class RefreshTest {
 
     @Test
     void a_manual_refresh_fails_if_no_server_answers() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, DOWN, DOWN);
+        answers(DOWN, DOWN);
 
         assertThat(rig.failed(rig.client.refreshAsync())).isTrue();
     }
 
     @Test
     void close_ends_polling_and_look_ups_continue() {
-        ClientRig rig = rig(listed(full(ONE)));
         rig.servers.takeRequests();
         rig.client.closeAsync();
 
@@ -296,8 +290,7 @@ class RefreshTest {
 
     @Test
     void an_answer_after_close_has_no_effect() {
-        ClientRig rig = rig(listed(full(ONE)));
-        answers(rig, DOWN, listed(answer("UP_2_", added(TWO))));
+        answers(DOWN, listed(answer("UP_2_", added(TWO))));
         rig.servers.hold();
         rig.client.refreshAsync();
         rig.loop.settle();

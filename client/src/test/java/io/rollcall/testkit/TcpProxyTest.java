@@ -10,6 +10,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,11 +19,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the proxy that the cluster tests use. */
 class TcpProxyTest {
+    private final Set<TcpProxy.Way> passed = ConcurrentHashMap.newKeySet();
+
     @AutoClose
     private final ServerSocket echo = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
 
     @AutoClose
-    private final TcpProxy proxy = new TcpProxy(echo.getLocalPort());
+    private final TcpProxy proxy = new TcpProxy(echo.getLocalPort(), (connection, way, piece) -> {
+        passed.add(way);
+        return piece;
+    });
 
     TcpProxyTest() throws IOException {
         Thread thread = new Thread(() -> {
@@ -73,6 +80,7 @@ class TcpProxyTest {
             proxy.drop(way);
             say(socket, "hello");
             Eventually.until("the data is at the proxy", () -> proxy.bytes(way) > 0);
+            assertThat(passed).doesNotContain(way);
             assertThat(socket.getInputStream().available()).isZero();
 
             proxy.heal();
