@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +17,15 @@ public final class Main {
     public static void main(String[] arguments) {
         JdkDns.forgetSoon();
         enableCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
-        System.exit(run(System.getenv(), writer(System.out), writer(System.err), arguments));
+        Console console = new Console(
+                System.getenv(),
+                writer(System.out),
+                writer(System.err),
+                InstantSource.system(),
+                System::nanoTime,
+                duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()),
+                usual -> usual);
+        System.exit(Commands.run(console, arguments));
     }
 
     /**
@@ -33,17 +40,5 @@ public final class Main {
 
     private static PrintWriter writer(OutputStream stream) {
         return new PrintWriter(stream, true, Charset.defaultCharset());
-    }
-
-    /** Runs a command with the given environment and streams, and returns its exit code. */
-    static int run(Map<String, String> environment, PrintWriter out, PrintWriter err, String... arguments) {
-        Console console = new Console(
-                environment,
-                out,
-                err,
-                InstantSource.system(),
-                System::nanoTime,
-                duration -> TimeUnit.NANOSECONDS.sleep(duration.toNanos()));
-        return Commands.run(console, arguments);
     }
 }

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.cli.Commands;
 import io.rollcall.server.cli.console.Console;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.JsonText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,11 +16,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** The result of a command that has ended. */
+/**
+ * The result of a command that has ended. The command waits {@link Eventually#PATIENCE} for each connection and answer,
+ * and its monotonic clock stands still unless the test moves it.
+ */
 public record CommandRun(int code, String out, String err) {
     /** Runs a command in this process, with an empty environment. */
     public static CommandRun of(String... arguments) {
@@ -32,7 +36,12 @@ public record CommandRun(int code, String out, String err) {
 
     /** Runs a command in this process, with these environment variables. */
     public static CommandRun of(Map<String, String> environment, String... arguments) {
-        return of((out, err) -> Main.run(environment, out, err, arguments));
+        return run(environment, InstantSource.system(), () -> 0, pause -> Thread.sleep(pause.toMillis()), arguments);
+    }
+
+    /** Runs a command at a node in virtual time, with the clock of that node. */
+    public static CommandRun at(LocalNode node, String... arguments) {
+        return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, arguments);
     }
 
     /** Runs a command that does not wait between its attempts. */
@@ -42,18 +51,19 @@ public record CommandRun(int code, String out, String err) {
 
     /** Runs a command whose monotonic clock and pauses the test controls. */
     public static CommandRun onClock(LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
-        return of((out, err) ->
-                Commands.run(new Console(Map.of(), out, err, InstantSource.system(), nanos, sleeper), arguments));
+        return run(Map.of(), InstantSource.system(), nanos, sleeper, arguments);
     }
 
-    private static CommandRun of(ToIntBiFunction<PrintWriter, PrintWriter> command) {
+    private static CommandRun run(
+            Map<String, String> environment, InstantSource wall, LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         Level before = root.getLevel();
         try {
-            int code = command.applyAsInt(new PrintWriter(out, true), new PrintWriter(err, true));
-            return new CommandRun(code, out.toString(), err.toString());
+            Console console = new Console(
+                    environment, new PrintWriter(out, true), new PrintWriter(err, true), wall, nanos, sleeper, usual -> Eventually.PATIENCE);
+            return new CommandRun(Commands.run(console, arguments), out.toString(), err.toString());
         } finally {
             // Some commands log less, and other tests in this process read the log.
             root.setLevel(before);

@@ -1,10 +1,8 @@
 package io.rollcall.server;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.InstanceBody;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,17 +32,12 @@ class DocumentedStartsTest {
                         + " --raft.bind 0.0.0.0"
             })
     void the_settings_of_a_documented_start_are_accepted(String options) {
-        List<String> arguments = new ArrayList<>(List.of("config"));
-        arguments.addAll(List.of(options.split(" ", -1)));
-
-        CommandRun run = CommandRun.of(arguments.toArray(String[]::new));
-
-        assertThat(run.code()).as(run.err()).isZero();
+        CommandRun.of(List.of("config"), options.split(" ", -1)).expect(0);
     }
 
     @Test
     void insecure_alone_admits_all_callers_over_plain_http() {
-        try (LocalNode node = LocalNode.inRealTime("bind=0.0.0.0", "insecure=true")) {
+        try (LocalNode node = new LocalNode("bind=0.0.0.0", "insecure=true")) {
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "shop-1").json())
                     .expect(204);
             node.get("/eureka/apps/SHOP/shop-1").expect(200);

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The health check of the container image finds the port of the node wherever it was set. */
 class HealthcheckTest {
     @AutoClose
-    private static final LocalNode NODE = LocalNode.inRealTime();
+    private static final LocalNode NODE = new LocalNode();
+
+    private static final String CLOSED = String.valueOf(Ports.refusing());
 
     @TempDir
     Path folder = Path.of(".");
@@ -28,6 +30,9 @@ class HealthcheckTest {
         ProcessBuilder script = new ProcessBuilder(
                 "bash", Path.of("deploy", "container", "healthcheck").toString());
         script.environment().put("ROLLCALL_CONFIG", file.toString());
+        // Bash reads this file first. It lengthens the 5 s that the script waits for the answer.
+        String patientRead = "read() { builtin read \"${@/#5/" + Eventually.PATIENCE.toSeconds() + "}\"; }";
+        script.environment().put("BASH_ENV", Files.writeString(folder.resolve("read"), patientRead).toString());
         script.environment().putAll(environment);
         return TestProcess.start(script.redirectErrorStream(true), line -> {}).awaitEnd(Eventually.PATIENCE);
     }
@@ -35,7 +40,7 @@ class HealthcheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"port: %s", "name: a\r\nport:   %s\r\n", "\ufeff\"port\": '%s' # https", "port = %s"})
     void in_the_configuration_file(String line) throws Exception {
-        assertThat(check(String.format(line, NODE.port()), Map.of("SERVER_PORT", "1")))
+        assertThat(check(String.format(line, NODE.port()), Map.of("SERVER_PORT", CLOSED)))
                 .isZero();
     }
 
@@ -43,13 +48,13 @@ class HealthcheckTest {
     void in_the_variables() throws Exception {
         String port = String.valueOf(NODE.port());
 
-        assertThat(check("port: 1", Map.of("ROLLCALL_PORT", port))).isZero();
-        assertThat(check("#port: 1", Map.of("SERVER_PORT", port))).isZero();
+        assertThat(check("port: " + CLOSED, Map.of("ROLLCALL_PORT", port))).isZero();
+        assertThat(check("#port: " + CLOSED, Map.of("SERVER_PORT", port))).isZero();
         assertThat(check("", Map.of("server.port", port))).isZero();
     }
 
     @Test
     void a_node_that_does_not_answer_fails_the_check() throws Exception {
-        assertThat(check("port: " + Ports.free(), Map.of())).isNotZero();
+        assertThat(check("port: " + CLOSED, Map.of())).isNotZero();
     }
 }

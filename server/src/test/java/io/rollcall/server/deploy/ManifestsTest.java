@@ -60,7 +60,7 @@ class ManifestsTest {
                 .flatMap(one -> one.findValuesAsText("path").stream())
                 .toList();
         assertThat(paths).contains("/health/live", "/health/ready", "/metrics");
-        try (LocalNode node = LocalNode.inRealTime()) {
+        try (LocalNode node = new LocalNode()) {
             paths.forEach(path -> node.get(path).expect(200));
         }
     }

@@ -2,11 +2,11 @@ package io.rollcall.server.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +50,7 @@ class RolloutTest {
         script.directory(folder.toFile()).redirectErrorStream(true);
         script.environment().merge("PATH", folder.toString(), (path, own) -> own + ":" + path);
         try (TestProcess run = TestProcess.start(script, line -> {})) {
-            return run.awaitEnd(Duration.ofMinutes(1));
+            return run.awaitEnd(Eventually.PATIENCE);
         }
     }
 

@@ -6,10 +6,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Environment variables, output streams and clocks of a command. Results go to {@code out}, progress and errors to
  * {@code err}. Both flush each line.
+ *
+ * @param timeouts turns the usual time-out for a connection or an answer into the one to apply; tests lengthen it
  */
 public record Console(
         Map<String, String> environment,
@@ -17,7 +20,8 @@ public record Console(
         PrintWriter err,
         InstantSource wall,
         LongSupplier nanos,
-        Sleeper sleeper) {
+        Sleeper sleeper,
+        UnaryOperator<Duration> timeouts) {
     public Console {
         out = new EscapingWriter(out);
     }

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 final class ReadinessProbe {
     private static final long PAUSE_MILLIS = 200;
     private static final int MOST_QUESTIONS = 500;
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    private final RegistryHttp http = new RegistryHttp(Duration.ofMillis(500), Optional.empty());
+    private final RegistryHttp http = new RegistryHttp(TIMEOUT, TIMEOUT, Optional.empty());
 
     /** Asks a node until it is ready. Gives up after 100 s to 350 s, or when {@code ended} reaches zero. */
     boolean await(String page, CountDownLatch ended) throws InterruptedException {

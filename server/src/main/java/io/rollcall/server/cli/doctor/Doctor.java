@@ -8,6 +8,8 @@ import io.rollcall.server.cli.remote.ClockReading;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.Features;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -17,6 +19,7 @@ import io.rollcall.server.platform.discovery.JdkDns;
 import io.rollcall.server.platform.discovery.Lookup;
 import io.rollcall.server.platform.discovery.PeerHosts;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
@@ -26,6 +29,7 @@ import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 
@@ -125,7 +130,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
                 }
             }
             servers.removeAll(selves(servers));
-            return new EurekaServerCheck(config, List.copyOf(servers), new RegistryHttp(TIMEOUT, tls)).run();
+            return new EurekaServerCheck(config, List.copyOf(servers), new RegistryHttp(TIMEOUT, TIMEOUT, tls)).run();
         } catch (InvalidConfigException reported) {
             return List.of();
         }
@@ -145,10 +150,15 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
             return List.of();
         }
         List<Finding> found = new ArrayList<>();
-        try (PeerGreeting greeting = new PeerGreeting(tls.outgoing(), secret.get(), config.get(Keys.NAME), random)) {
+        try (Environment environment = new SystemEnvironment()) {
+            Executor io = environment.threads("greetings-io", 1);
+            HttpClient.Builder settings = PeerHttpClient.settings(io);
+            tls.outgoing().ifPresent(settings::sslContext);
+            PeerHttpClient http = new PeerHttpClient(settings.build(), io, environment.loop("greetings"));
+            PeerGreeting greeting = new PeerGreeting(http, secret.get(), config.get(Keys.NAME), random);
             found.addAll(new PeerCheck(config, List.copyOf(others), greeting).run());
         }
-        found.addAll(new ClockCheck(config, clocks(others, new RegistryHttp(TIMEOUT, tls.outgoing()))).run());
+        found.addAll(new ClockCheck(config, clocks(others, new RegistryHttp(TIMEOUT, TIMEOUT, tls.outgoing()))).run());
         return found;
     }
 

@@ -45,7 +45,8 @@ public final class AccessOptions {
                 OptionValue.of(credentialsFile, CommandVariable.CREDENTIALS_FILE, console)
                         .map(file -> CredentialsFile.read(file.source(), Path.of(file.value()))),
                 credentialsFile != null,
-                OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked));
+                OptionValue.of(namespace, CommandVariable.NAMESPACE, console).map(AccessOptions::checked),
+                console.timeouts());
     }
 
     private static OptionValue checked(OptionValue namespace) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * How a command reaches nodes that ask who calls, and whose certificates Java does not know.
@@ -21,9 +22,12 @@ public record NodeAccess(
         Optional<TrustedFile> trusted,
         Optional<String> credentials,
         boolean areCredentialsTyped,
-        Optional<OptionValue> namespace) {
+        Optional<OptionValue> namespace,
+        UnaryOperator<Duration> timeouts) {
+    private static final Duration CONNECT = Duration.ofSeconds(5);
+
     public RegistryHttp http(Duration within) {
-        return new RegistryHttp(within, trusted.map(TrustedFile::context));
+        return new RegistryHttp(timeouts.apply(CONNECT), timeouts.apply(within), trusted.map(TrustedFile::context));
     }
 
     /** Parses the URL of the option or argument {@code what}. */
@@ -50,9 +54,8 @@ public record NodeAccess(
 
     /** Forgets the namespace of the variable, and keeps that of the option. */
     NodeAccess withoutDefaultNamespace() {
-        return new NodeAccess(
-                trustedPath, trusted, credentials, areCredentialsTyped, namespace.filter(given -> given.source()
-                        .equals(CommandVariable.NAMESPACE.option())));
+        Optional<OptionValue> typed = namespace.filter(given -> given.source().equals(CommandVariable.NAMESPACE.option()));
+        return new NodeAccess(trustedPath, trusted, credentials, areCredentialsTyped, typed, timeouts);
     }
 
     /** Returns the nodes of {@code ROLLCALL_AT}, for commands that lack the option. */

@@ -37,23 +37,25 @@ public final class RegistryHttp {
     private static final long MAX_UNPACKED_BYTES = 4L << 30;
 
     private static final int MAX_PROBE_BYTES = 1 << 16;
-    private static final Duration CONNECT = Duration.ofSeconds(5);
 
     private final HttpClient client;
+    private final Duration connect;
     private final Duration within;
 
     /**
+     * @param connect timeout for a connection
      * @param within timeout for a complete answer
      * @param tls trusts the authorities that may sign the certificates of https servers; empty for those of Java
      */
-    public RegistryHttp(Duration within, Optional<SSLContext> tls) {
+    public RegistryHttp(Duration connect, Duration within, Optional<SSLContext> tls) {
+        this.connect = connect;
         this.within = within;
         HttpClient.Builder settings = HttpClient.newBuilder()
                 // The proxy of the JVM is meant for traffic that leaves the network.
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT);
+                .connectTimeout(connect);
         tls.ifPresent(settings::sslContext);
         this.client = settings.build();
     }
@@ -125,14 +127,14 @@ public final class RegistryHttp {
         }
     }
 
-    private static String unreachable(RegistryAddress address, Throwable cause) {
+    private String unreachable(RegistryAddress address, Throwable cause) {
         for (@Nullable Throwable each = cause; each != null; each = each.getCause()) {
             if (each instanceof UnresolvedAddressException) {
                 return "the host of " + address + " is not known: is its name right?";
             }
         }
         if (cause instanceof HttpConnectTimeoutException) {
-            return "cannot connect to " + address + " within " + CONNECT.toSeconds()
+            return "cannot connect to " + address + " within " + connect.toSeconds()
                     + " s: is its host up, and no firewall between?";
         }
         if (cause instanceof ConnectException) {

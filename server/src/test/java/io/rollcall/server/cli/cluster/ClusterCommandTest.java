@@ -48,7 +48,7 @@ class ClusterCommandTest {
 
     @Test
     void a_single_node_has_no_problem() {
-        try (LocalNode node = LocalNode.inRealTime("name=a")) {
+        try (LocalNode node = new LocalNode("name=a")) {
             assertThat(cluster(node).lines())
                     .containsExactly(
                             "One node: the key peers names no other.",
@@ -57,7 +57,7 @@ class ClusterCommandTest {
                             "a     0          now           the node that answers",
                             "",
                             "No problem is known.");
-            assertThat(CommandRun.of("cluster", "--json", "--at", node.url()).out())
+            assertThat(CommandRun.at(node, "cluster", "--json").out())
                     .startsWith("{")
                     .contains("\"node\" : \"a\"");
         }

@@ -4,31 +4,32 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.PatientMock;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-@WireMockTest
 class RaftAddTest {
+    @AutoClose
+    private final PatientMock mock = new PatientMock();
+
     @Test
-    void the_command_asks_again_while_the_new_member_catches_up(WireMockRuntimeInfo node) {
-        stubFor(post(anyUrl())
+    void the_command_asks_again_while_the_new_member_catches_up() {
+        mock.stubFor(post(anyUrl())
                 .inScenario("add")
                 .whenScenarioStateIs(Scenario.STARTED)
                 .willReturn(jsonResponse("{\"detail\":\"" + MembershipResult.STILL_CATCHING_UP + "\"}", 409))
                 .willSetStateTo("caught up"));
-        stubFor(post(anyUrl())
+        mock.stubFor(post(anyUrl())
                 .inScenario("add")
                 .whenScenarioStateIs("caught up")
                 .willReturn(okJson("{\"members\":[\"a\",\"b\"]}")));
 
-        CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", node.getHttpBaseUrl())
+        CommandRun run = CommandRun.of("raft", "add", "b@127.0.0.1:9761", "--at", mock.baseUrl())
                 .expect(0);
 
         assertThat(run.err()).isEqualToIgnoringNewLines("the new member is still catching up");

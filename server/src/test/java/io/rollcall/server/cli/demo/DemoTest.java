@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
@@ -20,7 +21,6 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -32,11 +32,10 @@ import org.junit.jupiter.api.Test;
 
 /** Ten minutes of the demo pass in a moment here, on the registry that a node has. */
 class DemoTest {
-    private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
     private static final Duration TICK = Duration.ofMillis(200);
 
     private final ManualLoop loop = new ManualLoop();
-    private final InstantSource wall = () -> START.plusNanos(loop.nanos());
+    private final InstantSource wall = () -> VirtualTime.START.plusNanos(loop.nanos());
     private final List<LiveInstance> changes = new ArrayList<>();
     private final Replica replica = new Replica(
             new NodeId("demo", 1), ReplicaSettings.DEFAULT, wall, loop::nanos, new DigestKey(1, 2), changes::add);
@@ -102,8 +101,7 @@ class DemoTest {
 
     @Test
     void a_zone_that_is_cut_off_is_held_and_let_go_when_it_is_back() {
-        loop.execute(this::tick);
-        demo.start();
+        run(Duration.ZERO);
         boolean held = false;
         boolean letGo = false;
         for (int second = 0; second < 120; second++) {

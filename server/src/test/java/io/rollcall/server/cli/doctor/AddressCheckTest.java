@@ -7,15 +7,14 @@ import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import org.junit.jupiter.api.Test;
 
 class AddressCheckTest {
-    private static final String SECRET = "cluster-secret-file=cluster-secret";
+    private static AddressCheck check(String... settings) {
+        return new AddressCheck(config(("name=a insecure=true cluster-secret-file=x " + String.join(" ", settings)).split(" ", -1)));
+    }
 
     @Test
     void a_node_among_the_eureka_servers_is_found() {
         assertProblem(
-                new AddressCheck(config(
-                        "peers=http://a:8761,http://b:8761",
-                        "eureka-peers=http://B:8761/eureka/,http://u:p@eureka:8761/eureka/",
-                        SECRET)),
+                check("peers=http://a:8761,http://b:8761", "eureka-peers=http://B:8761/eureka/,http://u:p@eureka:8761/eureka/"),
                 "eureka-peers names nodes that peers names too: http://b:8761/eureka/",
                 "--eureka-peers http://***@eureka:8761/eureka/");
     }
@@ -23,12 +22,7 @@ class AddressCheckTest {
     @Test
     void a_raft_port_in_peers_is_found() {
         assertProblem(
-                new AddressCheck(config(
-                        "name=a",
-                        "peers=http://a:8761,http://b:9761",
-                        "raft.members=a@a:9761,b@b:9761",
-                        "insecure=true",
-                        SECRET)),
+                check("peers=http://a:8761,http://b:9761", "raft.members=a@a:9761,b@b:9761"),
                 "peers names b:9761, which is the Raft port of b",
                 "--peers http://a:8761,http://b:8761");
     }
@@ -36,23 +30,18 @@ class AddressCheckTest {
     @Test
     void an_http_port_in_raft_members_is_found() {
         assertProblem(
-                new AddressCheck(config(
-                        "name=a",
-                        "peers=http://a:8761,http://b:8761",
-                        "raft.members=a@a:8761,b@b:9761",
-                        "insecure=true",
-                        SECRET)),
+                check("peers=http://a:8761,http://b:8761", "raft.members=a@a:8761,b@b:9761"),
                 "raft.members gives a the port 8761, on which nodes answer HTTP",
                 "--raft.members a@a:9761,b@b:9761");
     }
 
     @Test
     void http_to_nodes_with_tls_is_found() {
-        String[] tls = {"tls.key-file=key.pem", "tls.certificates-file=certificate.pem", SECRET};
+        String tls = "tls.key-file=key.pem tls.certificates-file=certificate.pem";
         assertProblem(
-                new AddressCheck(config("peers=http://a:8761,dns:b:8761", tls[0], tls[1], tls[2])),
+                check("peers=http://a:8761,dns:b:8761", tls),
                 "answers https only: http://a:8761",
                 "--peers https://a:8761,dns:b:8761");
-        assertNoProblem(new AddressCheck(config("peers=https://a:8761", tls[0], tls[1], tls[2])));
+        assertNoProblem(check("peers=https://a:8761", tls));
     }
 }

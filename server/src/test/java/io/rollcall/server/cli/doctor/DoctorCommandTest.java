@@ -3,27 +3,24 @@ package io.rollcall.server.cli.doctor;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@WireMockTest
 class DoctorCommandTest {
     @TempDir
     Path folder = Path.of(".");
@@ -69,57 +66,55 @@ class DoctorCommandTest {
     }
 
     @Test
-    void a_node_that_another_one_does_not_know_is_found() throws IOException {
-        Path secret = RollcallProcess.secretFile(folder);
-        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
-        int portOfA = Ports.free();
-        try (LocalNode c = LocalNode.inRealTime("name=c", "cluster-secret-file=" + secret);
-                LocalNode a = LocalNode.inRealTime(
-                        "name=a",
-                        "port=" + portOfA,
-                        "peers=http://127.0.0.1:" + portOfA + "," + c.url(),
-                        "cluster-secret-file=" + secret)) {
-            Eventually.asserted(() -> {
-                CommandRun run = atNodes(a.url() + "," + c.url()).expect(1);
-                assertThat(run.out())
-                        .contains(
-                                "problem The key peers of node c does not lead to node a.",
-                                "        peers: " + a.url() + "   (node c)",
-                                "ok      The clocks of 2 nodes differ by ");
-            });
+    void a_node_that_another_one_does_not_know_is_found() {
+        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
+        int port = Ports.free();
+        try (LocalNode c = new LocalNode("name=c", secret);
+                LocalNode a = LocalNode.with("name=a", "port=" + port, "peers=http://127.0.0.1:" + port + "," + c.url(), secret)
+                        .on(c.time)
+                        .start()) {
+            a.pass(Duration.ofSeconds(5));
+
+            assertThat(atNodes(a.url() + "," + c.url()).expect(1).out())
+                    .contains(
+                            "problem The key peers of node c does not lead to node a.",
+                            "        peers: " + a.url() + "   (node c)",
+                            "ok      The clocks of 2 nodes differ by ");
         }
     }
 
     @Test
     void two_nodes_with_one_name_are_found() {
-        try (LocalNode one = LocalNode.inRealTime("name=a");
-                LocalNode other = LocalNode.inRealTime("name=a")) {
+        VirtualTime later = new VirtualTime(LocalNode.START.plusSeconds(1));
+        try (LocalNode one = new LocalNode("name=a");
+                LocalNode other = LocalNode.with("name=a").on(later).start()) {
             assertThat(atNodes(one.url() + "," + other.url()).out())
                     .contains("are both called a, so the older one takes no writes.", "name: a-2   (at one of them)");
         }
     }
 
     @Test
-    void clocks_that_differ_by_more_than_the_configuration_allows_are_found(WireMockRuntimeInfo late) {
-        try (LocalNode node = LocalNode.inRealTime()) {
-            stubFor(get(anyUrl())
+    void clocks_that_differ_by_more_than_the_configuration_allows_are_found() {
+        try (LocalNode node = new LocalNode();
+                PatientMock late = new PatientMock()) {
+            late.stubFor(get(anyUrl())
                     .willReturn(okJson(
                                     "{\"ready\":true,\"node\":\"late\",\"mesh\":{},\"configuration\":{},\"state\":\"NONE\"}")
                             .withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
-            assertThat(atNodes(node.url() + "," + late.getHttpBaseUrl()).out())
+            assertThat(atNodes(node.url() + "," + late.baseUrl()).out())
                     .containsPattern("problem The clock of " + node.url() + "/? is \\d+ s ahead of that of "
-                            + late.getHttpBaseUrl() + "/?, and clock.max-skew allows 300 s.")
+                            + late.baseUrl() + "/?, and clock.max-skew allows 300 s.")
                     .contains("timedatectl set-ntp true");
         }
     }
 
     @Test
     void a_node_that_does_not_answer_is_a_problem_and_one_that_refuses_cannot_be_looked_at() {
-        String closed = "http://127.0.0.1:" + Ports.free();
+        String closed = "http://127.0.0.1:" + Ports.refusing();
         CommandRun unanswered = atNodes(closed).expect(1);
         assertThat(unanswered.out()).contains("problem cannot connect to " + closed);
 
-        try (LocalNode node = LocalNode.inRealTime(
+        try (LocalNode node = new LocalNode(
                 "access.file=" + new AccessList(folder).add("ops", "operate").path())) {
             atNodes(node.url()).expectFailure(2, "--credentials-file");
         }

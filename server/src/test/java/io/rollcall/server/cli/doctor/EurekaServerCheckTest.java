@@ -3,39 +3,36 @@ package io.rollcall.server.cli.doctor;
 import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.notFound;
-import static com.github.tomakehurst.wiremock.client.WireMock.stubFor;
 import static io.rollcall.server.cli.doctor.FindingsOf.assertProblem;
 import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.tomakehurst.wiremock.junit5.WireMockRuntimeInfo;
-import com.github.tomakehurst.wiremock.junit5.WireMockTest;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.cli.remote.RegistryHttp;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.protocol.Finding;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@WireMockTest
 class EurekaServerCheckTest {
     private static EurekaServerCheck check(String url) {
         return new EurekaServerCheck(
                 config("eureka-peers=" + url),
                 List.of(new PeerAddress(url)),
-                new RegistryHttp(Duration.ofSeconds(30), Optional.empty()));
+                new RegistryHttp(Eventually.PATIENCE, Eventually.PATIENCE, Optional.empty()));
     }
 
     @Test
     void a_node_in_place_of_a_eureka_server_is_found_also_if_it_is_secured(@TempDir Path folder) {
-        try (LocalNode open = LocalNode.inRealTime();
-                LocalNode secured = LocalNode.inRealTime("access.file="
+        try (LocalNode open = new LocalNode();
+                LocalNode secured = new LocalNode("access.file="
                         + new AccessList(folder).add("ops", "operate").path())) {
             for (LocalNode node : new LocalNode[] {open, secured}) {
                 assertProblem(
@@ -47,15 +44,17 @@ class EurekaServerCheckTest {
     }
 
     @Test
-    void a_eureka_server_is_no_problem(WireMockRuntimeInfo eureka) {
-        stubFor(get(anyUrl()).willReturn(notFound()));
-        String url = eureka.getHttpBaseUrl() + "/eureka/";
-        assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
+    void a_eureka_server_is_no_problem() {
+        try (PatientMock eureka = new PatientMock()) {
+            eureka.stubFor(get(anyUrl()).willReturn(notFound()));
+            String url = eureka.baseUrl() + "/eureka/";
+            assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
+        }
     }
 
     @Test
     void a_server_that_does_not_answer_is_found() {
-        String url = "http://127.0.0.1:" + Ports.free() + "/eureka/";
+        String url = "http://127.0.0.1:" + Ports.refusing() + "/eureka/";
         assertProblem(check(url), "cannot connect to " + url, "--eureka-peers " + url);
     }
 

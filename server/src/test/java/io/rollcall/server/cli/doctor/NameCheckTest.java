@@ -7,22 +7,20 @@ import static io.rollcall.server.cli.doctor.FindingsOf.config;
 import io.rollcall.server.platform.discovery.Dns;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NameCheckTest {
     private static final String SECRET = "cluster-secret-file=x";
 
     /** A hosts file. */
-    private record Hosts(Map<String, List<String>> addresses) implements Dns {
+    private record Hosts(String name, List<String> found) implements Dns {
         static Hosts of(String name, String... addresses) {
-            return new Hosts(Map.of(name, List.of(addresses)));
+            return new Hosts(name, List.of(addresses));
         }
 
         @Override
         public List<String> addresses(String host) throws IOException {
-            List<String> found = addresses.get(host);
-            if (found == null) {
+            if (!host.equals(name)) {
                 throw new IOException("unknown");
             }
             return found;

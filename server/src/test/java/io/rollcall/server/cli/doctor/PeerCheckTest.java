@@ -7,64 +7,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.peers.ClusterSecret;
 import io.rollcall.server.protocol.peers.PeerGreeting;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PeerCheckTest {
     private static final String SECRET = "0123456789abcdef".repeat(2);
 
-    @TempDir
-    Path folder = Path.of(".");
+    /** Its clock stands still, so that no hello times out. */
+    @AutoClose
+    private final VirtualTime.VirtualLoop loop = new VirtualTime().loop("greetings");
 
-    private Path secretFile = Path.of(".");
-    private PeerGreeting greeting = greeting(SECRET);
+    @AutoClose("shutdown")
+    private final ExecutorService io = Executors.newCachedThreadPool();
 
-    private static PeerGreeting greeting(String secret) {
-        return new PeerGreeting(Optional.empty(), ClusterSecret.of(secret), "a", new SecureRandom());
+    private final Path folder;
+    private final Path secretFile;
+
+    PeerCheckTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        secretFile = Files.writeString(folder.resolve("cluster-secret"), SECRET);
     }
 
     private PeerCheck check(String address) {
+        return check(address, SECRET);
+    }
+
+    private PeerCheck check(String address, String secret) {
+        HttpClient http = PeerHttpClient.settings(io).connectTimeout(Eventually.PATIENCE).build();
         return new PeerCheck(
                 config("peers=" + address, "cluster-secret-file=" + secretFile),
                 List.of(new PeerAddress(address)),
-                greeting);
-    }
-
-    @BeforeEach
-    void writeSecret() throws IOException {
-        secretFile = Files.writeString(folder.resolve("cluster-secret"), SECRET);
-        Files.setPosixFilePermissions(secretFile, PosixFilePermissions.fromString("rw-------"));
-    }
-
-    @AfterEach
-    void close() {
-        greeting.close();
+                new PeerGreeting(new PeerHttpClient(http, io, loop), ClusterSecret.of(secret), "a", new SecureRandom()));
     }
 
     @Test
     void a_node_with_another_secret_is_found() {
-        try (LocalNode node = LocalNode.inRealTime("cluster-secret-file=" + secretFile)) {
+        try (LocalNode node = new LocalNode("cluster-secret-file=" + secretFile)) {
             assertNoProblem(check(node.url()));
-            greeting.close();
-            greeting = greeting("another".repeat(5));
-
             assertProblem(
-                    check(node.url()),
+                    check(node.url(), "another".repeat(5)),
                     node.url() + ": it does not accept our secret",
                     "--cluster-secret-file " + secretFile);
         }
@@ -74,8 +73,8 @@ class PeerCheckTest {
     void http_in_place_of_https_is_found_and_the_other_way_round() {
         TestAuthority authority = TestAuthority.create(folder, "authority");
         TestIdentity identity = authority.issue("node");
-        try (LocalNode plain = LocalNode.inRealTime("cluster-secret-file=" + secretFile);
-                LocalNode secured = LocalNode.inRealTime(
+        try (LocalNode plain = new LocalNode("cluster-secret-file=" + secretFile);
+                LocalNode secured = new LocalNode(
                         "cluster-secret-file=" + secretFile,
                         "tls.key-file=" + identity.key(),
                         "tls.certificates-file=" + identity.certificate())) {
@@ -89,7 +88,7 @@ class PeerCheckTest {
 
     @Test
     void a_node_that_does_not_run_is_only_mentioned() {
-        String closed = "http://127.0.0.1:" + Ports.free();
+        String closed = "http://127.0.0.1:" + Ports.refusing();
         assertThat(check(closed).run())
                 .containsExactly(Finding.note(
                         "Nothing listens at " + closed + " now. Run this again once that node has started."));

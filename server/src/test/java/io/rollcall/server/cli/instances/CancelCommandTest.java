@@ -7,7 +7,6 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -15,16 +14,12 @@ class CancelCommandTest {
     @AutoClose
     private final LocalNode node = new LocalNode();
 
-    private CommandRun run(String... command) {
-        return CommandRun.of(List.of(command), "--at", node.url());
-    }
-
     @Test
     void an_instance_whose_client_runs_is_said_to_come_back() {
         node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(100, 300)));
 
-        CommandRun run = run("cancel", "SHOP", "s-1");
-        CommandRun again = run("cancel", "SHOP", "s-1");
+        CommandRun run = CommandRun.at(node, "cancel", "SHOP", "s-1");
+        CommandRun again = CommandRun.at(node, "cancel", "SHOP", "s-1");
 
         assertThat(run.out())
                 .startsWith("SHOP s-1 is removed.")
@@ -39,7 +34,7 @@ class CancelCommandTest {
         node.register(Instances.up("SHOP", "s-1").withLease(new LeaseTerms(1, 60)));
         node.pass(Duration.ofSeconds(2));
 
-        CommandRun run = run("cancel", "SHOP", "s-1", "--json");
+        CommandRun run = CommandRun.at(node, "cancel", "SHOP", "s-1", "--json");
 
         assertThat(run.out()).contains("\"comesBack\" : false");
     }

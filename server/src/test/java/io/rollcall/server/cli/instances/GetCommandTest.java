@@ -6,7 +6,6 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.JsonText;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -15,25 +14,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GetCommandTest {
     @AutoClose
-    private final LocalNode node = LocalNode.inRealTime();
-
-    private CommandRun run(String... command) {
-        return CommandRun.of(List.of(command), "--at", node.url());
-    }
+    private final LocalNode node = new LocalNode();
 
     @Test
     void an_instance_is_shown_without_control_characters() {
         node.register(Instances.up("SHOP", "Bob's \"1\"").withMetadata(Map.of("note", "\u001b[2Ja\nb")));
 
-        CommandRun shown = run("get", "shop", "Bob's \"1\"");
+        CommandRun shown = CommandRun.at(node, "get", "shop", "Bob's \"1\"");
 
-        assertThat(shown.out().lines().map(line -> line.replaceAll("[0-9]+s", "Ns")))
+        assertThat(shown.out().lines())
                 .containsExactly(
                         "SHOP Bob's \"1\"",
                         "  status      up",
                         "  address     Bob's \"1\".example, 10.0.0.1, port 8080",
-                        "  registered  Ns ago",
-                        "  lease       renewed Ns ago, ends in Ns",
+                        "  registered  0s ago",
+                        "  lease       renewed 0s ago, ends in 90s",
                         "  metadata    note=?[2Ja?b");
         assertThat(shown.code()).isZero();
     }
@@ -44,8 +39,8 @@ class GetCommandTest {
         node.send("PUT", "/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE", "")
                 .expect(204);
 
-        CommandRun shown = run("get", "SHOP", "s-1");
-        CommandRun json = run("get", "SHOP", "s-1", "--json");
+        CommandRun shown = CommandRun.at(node, "get", "SHOP", "s-1");
+        CommandRun json = CommandRun.at(node, "get", "SHOP", "s-1", "--json");
 
         assertThat(shown.out())
                 .contains("  status      out of service: an operator set out of service, the instance says up");
@@ -57,7 +52,7 @@ class GetCommandTest {
         String sent = "\u009b31m\u007f\u202e";
         node.register(Instances.up("SHOP", "s-1").withMoreMetadata(Map.of("a", sent)));
 
-        String printed = run("get", "SHOP", "s-1", "--json").out();
+        String printed = CommandRun.at(node, "get", "SHOP", "s-1", "--json").out();
 
         assertThat(printed).contains("\"\\u009b31m\\u007f\\u202e\"");
         assertThat(JsonText.read(printed).findValue("a").asText()).isEqualTo(sent);
@@ -76,7 +71,7 @@ class GetCommandTest {
     void an_unknown_or_impossible_name_is_explained(String app, String id, int code, String message) {
         node.register(Instances.up("SHOP", "s-1"));
 
-        CommandRun run = run("get", app, id).expect(code);
+        CommandRun run = CommandRun.at(node, "get", app, id).expect(code);
 
         assertThat(run.err().lines()).containsExactly("rollcall: " + message);
     }

@@ -8,7 +8,6 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,18 +21,14 @@ class ListCommandTest {
         node.register(Instances.up(app, id).withStatus(status));
     }
 
-    private CommandRun run(String... command) {
-        return CommandRun.of(List.of(command), "--at", node.url());
-    }
-
     @Test
     void applications_are_listed_with_their_statuses_in_words() {
-        CommandRun empty = run("ls");
+        CommandRun empty = CommandRun.at(node, "ls");
         register("SHOP", "s-1", InstanceStatus.UP);
         register("SHOP", "s-2", InstanceStatus.OUT_OF_SERVICE);
         register("CART", "c-1", InstanceStatus.DOWN);
 
-        CommandRun listed = run("ls");
+        CommandRun listed = CommandRun.at(node, "ls");
 
         assertThat(empty.out().lines()).containsExactly("No instance is registered.");
         assertThat(listed.out().lines())
@@ -59,21 +54,21 @@ class ListCommandTest {
     void an_ipv6_address_has_brackets_before_its_port() {
         node.register(Instance.of("SIX", "one", "six", "2001:db8::2", new Port(8080, true)));
 
-        assertThat(run("ls", "six").out()).contains("  [2001:db8::2]:8080  ");
+        assertThat(CommandRun.at(node, "ls", "six").out()).contains("  [2001:db8::2]:8080  ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", ".", "..", "a/b"})
     void a_name_that_no_application_can_have_is_refused(String name) {
-        run("ls", name).expectFailure(2, "no instance can have this name: ");
+        CommandRun.at(node, "ls", name).expectFailure(2, "no instance can have this name: ");
     }
 
     @Test
     void json_is_one_document() {
         register("SHOP", "s-1", InstanceStatus.UP);
 
-        CommandRun all = run("ls", "--json");
-        CommandRun one = run("ls", "SHOP", "--json");
+        CommandRun all = CommandRun.at(node, "ls", "--json");
+        CommandRun one = CommandRun.at(node, "ls", "SHOP", "--json");
 
         assertThat(all.json().path("instances").asInt()).isEqualTo(1);
         assertThat(one.json().at("/instances/0/id").asText()).isEqualTo("s-1");
@@ -84,8 +79,8 @@ class ListCommandTest {
     void an_unknown_application_ends_with_1_and_the_name_that_was_meant() {
         register("ORDERS", "o-1", InstanceStatus.UP);
 
-        CommandRun near = run("ls", "ODERS");
-        CommandRun far = run("ls", "X\u202e", "--json");
+        CommandRun near = CommandRun.at(node, "ls", "ODERS");
+        CommandRun far = CommandRun.at(node, "ls", "X\u202e", "--json");
 
         assertThat(near.code()).isEqualTo(1);
         assertThat(near.err().lines())

@@ -7,7 +7,6 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Instances;
-import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,10 +18,6 @@ class OverrideCommandTest {
     @AutoClose
     private final LocalNode node = new LocalNode();
 
-    private CommandRun run(String... command) {
-        return CommandRun.of(List.of(command), "--at", node.url());
-    }
-
     private InstanceStatus status() {
         return node.held(new InstanceKey("SHOP", ID)).status();
     }
@@ -32,9 +27,9 @@ class OverrideCommandTest {
     void a_status_is_set_in_any_spelling_and_removed_at_once(String typed) {
         node.register(Instances.up("SHOP", ID));
 
-        CommandRun set = run("override", "shop", ID, typed);
+        CommandRun set = CommandRun.at(node, "override", "shop", ID, typed);
         InstanceStatus between = status();
-        CommandRun removed = run("override", "shop", ID, "none");
+        CommandRun removed = CommandRun.at(node, "override", "shop", ID, "none");
 
         assertThat(set.out().strip())
                 .isEqualTo("SHOP " + ID + " is out of service now. To undo this, set the status none.");
@@ -46,9 +41,9 @@ class OverrideCommandTest {
     @Test
     void an_instance_that_was_down_under_the_override_must_register_again() {
         node.register(Instances.up("SHOP", ID).withStatus(InstanceStatus.DOWN));
-        run("override", "shop", ID, "out-of-service");
+        CommandRun.at(node, "override", "shop", ID, "out-of-service");
 
-        CommandRun removed = run("override", "shop", ID, "none");
+        CommandRun removed = CommandRun.at(node, "override", "shop", ID, "none");
 
         assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
         assertThat(status()).isEqualTo(InstanceStatus.UNKNOWN);
@@ -58,8 +53,8 @@ class OverrideCommandTest {
     void another_status_or_an_unknown_instance_changes_nothing() {
         node.register(Instances.up("SHOP", ID));
 
-        run("override", "SHOP", ID, "offline").expectFailure(2, "'offline'", "out-of-service");
-        run("override", "SHOP", "other", "down").expectFailure(1, "SHOP has no instance other");
+        CommandRun.at(node, "override", "SHOP", ID, "offline").expectFailure(2, "'offline'", "out-of-service");
+        CommandRun.at(node, "override", "SHOP", "other", "down").expectFailure(1, "SHOP has no instance other");
 
         assertThat(status()).isEqualTo(InstanceStatus.UP);
     }

@@ -19,17 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(120)
 class RegisterCommandTest {
     /** For commands that are refused before they register. */
     @AutoClose
@@ -150,7 +147,7 @@ class RegisterCommandTest {
                     .containsExactly(
                             "DB db-1 is a persistent entry at [2001:db8::2]:5432.",
                             "To remove it: rollcall cancel DB db-1");
-            assertThat(CommandRun.of("get", "db", "db-1", "--at", node.url()).out())
+            assertThat(CommandRun.at(node, "get", "db", "db-1").out())
                     .contains("port 5432", "a persistent entry stays", "zone=east");
         }
     }
@@ -167,10 +164,10 @@ class RegisterCommandTest {
                 "register shop --id a --port 80 --host no.such.host.invalid|'no.such.host.invalid' is not known",
                 "register shop --id a --port 80 --host= --ip 10.0.0.7|--host is empty",
                 "register shop --id a --port 80 --persistent -- sh|--persistent runs no program",
-                "register shop --id a --port 80 -- no-such-program|cannot start the program",
+                "register shop --id a --port 80 --now -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
-        CommandRun.of(Map.of("ROLLCALL_AT", idle.url()), arguments.split(" ", -1))
+        CommandRun.at(idle, arguments.split(" ", -1))
                 .expectFailure(2, message);
     }
 }

@@ -66,7 +66,7 @@ class DiffCommandTest {
     }
 
     private CommandRun watch(String length, String timeout) {
-        String command = "diff %s %s --watch --for %s --timeout %s --within 2m"
+        String command = "diff %s %s --watch --for %s --timeout %s"
                 .formatted(ours.url(), theirs.url(), length, timeout);
         return CommandRun.onClock(() -> nanos, this::pause, command.split(" ", -1));
     }
@@ -156,14 +156,14 @@ class DiffCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "diff http://127.0.0.1:1|SECOND",
-                "diff http://127.0.0.1:1 my_host:8761|the URL of SECOND",
-                "diff http://127.0.0.1:1 http://127.0.0.1:1 --for 5s|--for goes with --watch only",
-                "diff http://127.0.0.1:1 http://127.0.0.1:1 --watch --for long|for: 'long' (from flag --for) is not allowed",
-                "diff http://127.0.0.1:1 http://127.0.0.1:1 --port 1|--port"
+                "diff URL|SECOND",
+                "diff URL my_host:8761|the URL of SECOND",
+                "diff URL URL --for 5s|--for goes with --watch only",
+                "diff URL URL --watch --for long|for: 'long' (from flag --for) is not allowed",
+                "diff URL URL --port 1|--port"
             })
     void an_invalid_argument_gives_exit_code_2_and_one_line(String arguments, String words) {
-        CommandRun.of(arguments.split(" ", -1)).expectFailure(2, words);
+        CommandRun.of(arguments.replace("URL", ours.url()).split(" ", -1)).expectFailure(2, words);
     }
 
     @Test

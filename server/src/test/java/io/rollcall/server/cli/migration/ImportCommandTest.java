@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
@@ -25,7 +26,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,8 +56,7 @@ class ImportCommandTest {
     }
 
     private Instance held(String app, String id) {
-        LiveInstance live = Objects.requireNonNull(node.find(app, id), id);
-        return live.encoded().instance();
+        return node.held(new InstanceKey(app, id)).encoded().instance();
     }
 
     @Test
@@ -86,7 +85,7 @@ class ImportCommandTest {
         bring().expect(0);
 
         assertThat(held("ORDERS", "o")).isEqualTo(instance);
-        LiveInstance live = Objects.requireNonNull(node.find("ORDERS", "o"));
+        LiveInstance live = node.held(instance.key());
         assertThat(live.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(live.overriddenStatus()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         assertThat(held("ORDERS", "p").status()).isEqualTo(InstanceStatus.DOWN);
@@ -173,7 +172,7 @@ class ImportCommandTest {
     void a_dry_run_without_a_target_reads_only_the_source() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run")
+        CommandRun run = CommandRun.of("import", "--from", old.url(), "--dry-run")
                 .expect(0);
 
         assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
@@ -190,7 +189,7 @@ class ImportCommandTest {
                         shown(instance("ORDERS", "fine")))
                 .replaceFirst("(p70000.*?)8080", "$170000"));
 
-        CommandRun dry = CommandRun.withoutPauses("import", "--from", old.url(), "--dry-run");
+        CommandRun dry = CommandRun.of("import", "--from", old.url(), "--dry-run");
         CommandRun run = bring();
 
         assertThat(dry.code()).isEqualTo(1);
@@ -268,7 +267,7 @@ class ImportCommandTest {
     void an_unreachable_registry_gives_exit_code_2_and_one_line() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        String closed = "http://127.0.0.1:" + Ports.free() + "/";
+        String closed = "http://127.0.0.1:" + Ports.refusing() + "/";
 
         CommandRun.withoutPauses("import", "--from", closed, "--to", node.url())
                 .expectFailure(2, "cannot connect to " + closed);

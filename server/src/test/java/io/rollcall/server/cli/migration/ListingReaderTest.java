@@ -16,6 +16,7 @@ import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.Ports;
 import java.time.Duration;
@@ -46,11 +47,11 @@ class ListingReaderTest {
         server.mock.stubFor(any(anyUrl()).willReturn(answer));
     }
 
-    private Duration within = Duration.ofMinutes(1);
+    private Duration within = Eventually.PATIENCE;
 
     private Listing read(String url) {
         RegistryAddress address = RegistryAddress.parse("--from", url);
-        return new ListingReader(new RegistryHttp(within, Optional.empty())).read(address);
+        return new ListingReader(new RegistryHttp(Eventually.PATIENCE, within, Optional.empty())).read(address);
     }
 
     private void assertTrouble(String... words) {
@@ -210,7 +211,7 @@ class ListingReaderTest {
 
     @Test
     void a_refused_connection_is_reported() {
-        assertThatThrownBy(() -> read("http://127.0.0.1:" + Ports.free()))
+        assertThatThrownBy(() -> read("http://127.0.0.1:" + Ports.refusing()))
                 .hasMessageContainingAll("cannot connect", "does it run");
         assertThatThrownBy(() -> read("http://no-such-host.invalid:8761")).hasMessageContaining("is its name right?");
     }

@@ -4,19 +4,13 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.server.cli.PatientMock;
 
 /** Another registry, whose answers a test scripts. */
 final class ListingServer implements AutoCloseable {
-    final WireMockServer mock =
-            new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
-
-    ListingServer() {
-        mock.start();
-    }
+    final PatientMock mock = new PatientMock();
 
     static ResponseDefinitionBuilder json(String body) {
         return aResponse().withHeader("Content-Type", "application/json").withBody(body);
@@ -36,7 +30,7 @@ final class ListingServer implements AutoCloseable {
     }
 
     String url(String path) {
-        return "http://127.0.0.1:" + mock.port() + path;
+        return mock.baseUrl() + path;
     }
 
     /** Returns the URL that Eureka clients use. */

@@ -71,7 +71,7 @@ class NodeClientTest {
 
     @Test
     void the_next_node_is_asked_if_one_does_not_run_or_is_not_ready() {
-        String closed = "http://127.0.0.1:" + Ports.free();
+        String closed = "http://127.0.0.1:" + Ports.refusing();
         CommandRun.of("ls", "--at", closed + ", " + empty.url()).expect(0);
         ask(jsonResponse("{\"detail\":\"it starts\"}", 503), "," + empty.url()).expect(0);
         CommandRun.of("ls", "--at", closed).expectFailure(2, "cannot connect to " + closed, "does it run");
@@ -120,7 +120,7 @@ class NodeClientTest {
                 "ROLLCALL_AT", tlsAddress,
                 "ROLLCALL_CREDENTIALS_FILE", credentialsFile,
                 "ROLLCALL_TRUSTED_FILE", trusted);
-        String closed = "https://127.0.0.1:" + Ports.free();
+        String closed = "https://127.0.0.1:" + Ports.refusing();
 
         CommandRun.of(variables, "ls").expect(0);
         CommandRun.of(variables, "raft", "status").expect(0);
@@ -164,14 +164,13 @@ class NodeClientTest {
     @Test
     void the_words_of_other_tools_do_what_people_mean() {
         try (LocalNode node = new LocalNode()) {
-            Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
             node.register(Instances.up("SHOP", "s-1"));
 
-            assertThat(CommandRun.of(at, "list")).isEqualTo(CommandRun.of(at, "ls"));
-            assertThat(CommandRun.of(at, "status").out()).contains("No problem is known.");
-            assertThat(CommandRun.of(at, "status", "shop").out()).startsWith("INSTANCE  STATUS");
-            assertThat(CommandRun.of(at, "status", "shop", "s-1").out()).startsWith("SHOP s-1");
-            assertThat(CommandRun.of(at, "deregister", "shop", "s-1").out()).startsWith("SHOP s-1 is removed.");
+            assertThat(CommandRun.at(node, "list")).isEqualTo(CommandRun.at(node, "ls"));
+            assertThat(CommandRun.at(node, "status").out()).contains("No problem is known.");
+            assertThat(CommandRun.at(node, "status", "shop").out()).startsWith("INSTANCE  STATUS");
+            assertThat(CommandRun.at(node, "status", "shop", "s-1").out()).startsWith("SHOP s-1");
+            assertThat(CommandRun.at(node, "deregister", "shop", "s-1").out()).startsWith("SHOP s-1 is removed.");
         }
         assertThat(CommandRun.of("version")).isEqualTo(CommandRun.of("--version"));
     }

@@ -20,9 +20,9 @@ import io.rollcall.server.protocol.v1.why.NodeFindings;
 import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,14 +35,20 @@ class WhyCommandTest {
                 .toList();
     }
 
+    /** Runs a command a second after the last change, so that the events have an order in time. */
+    private static CommandRun later(LocalNode node, String... arguments) {
+        node.pass(Duration.ofSeconds(1));
+        return CommandRun.at(node, arguments);
+    }
+
     @Test
     void an_override_and_a_cancel_are_explained_with_the_next_step() {
-        try (LocalNode node = LocalNode.inRealTime("name=a")) {
+        try (LocalNode node = new LocalNode("name=a")) {
             node.register(Instances.up("SHOP", "Bob's"));
-            CommandRun.of("override", "shop", "Bob's", "out-of-service", "--at", node.url());
-            CommandRun run = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
-            CommandRun.of("cancel", "shop", "Bob's", "--at", node.url());
-            CommandRun gone = CommandRun.of("why", "shop", "Bob's", "--at", node.url());
+            later(node, "override", "shop", "Bob's", "out-of-service");
+            CommandRun run = later(node, "why", "shop", "Bob's");
+            later(node, "cancel", "shop", "Bob's");
+            CommandRun gone = later(node, "why", "shop", "Bob's");
 
             assertThat(run.code()).isZero();
             assertThat(lines(run))
@@ -64,17 +70,16 @@ class WhyCommandTest {
 
     @Test
     void an_application_is_explained_by_the_instances_that_came_and_went() {
-        try (LocalNode node = LocalNode.inRealTime("name=a")) {
-            Map<String, String> at = Map.of("ROLLCALL_AT", node.url());
+        try (LocalNode node = new LocalNode("name=a")) {
             node.register(Instances.up("SHOP", "s-1"));
             node.register(Instances.up("SHOP", "s-2"));
-            CommandRun.of(at, "override", "shop", "s-1", "down");
-            CommandRun.of(at, "cancel", "shop", "s-2");
+            later(node, "override", "shop", "s-1", "down");
+            later(node, "cancel", "shop", "s-2");
 
-            CommandRun run = CommandRun.of(at, "why", "shop");
-            CommandRun mistyped = CommandRun.of(at, "why", "shops");
-            CommandRun.of(at, "cancel", "shop", "s-1");
-            CommandRun gone = CommandRun.of(at, "why", "shop", "--json");
+            CommandRun run = later(node, "why", "shop");
+            CommandRun mistyped = later(node, "why", "shops");
+            later(node, "cancel", "shop", "s-1");
+            CommandRun gone = later(node, "why", "shop", "--json");
 
             assertThat(run.code()).isZero();
             assertThat(lines(run))
@@ -94,9 +99,9 @@ class WhyCommandTest {
 
     @Test
     void every_node_is_asked_and_one_that_knows_the_instance_suffices() {
-        String closed = "http://127.0.0.1:" + Ports.free();
-        try (LocalNode a = LocalNode.inRealTime("name=a");
-                LocalNode b = LocalNode.inRealTime("name=b")) {
+        String closed = "http://127.0.0.1:" + Ports.refusing();
+        try (LocalNode a = new LocalNode("name=a");
+                LocalNode b = new LocalNode("name=b")) {
             b.register(Instances.up("SHOP", "s-1").withStatus(InstanceStatus.DOWN));
             String all = String.join(",", closed, a.url(), b.url());
 
