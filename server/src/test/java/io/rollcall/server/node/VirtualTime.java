@@ -98,6 +98,14 @@ public final class VirtualTime implements InstantSource {
         }
     }
 
+    /** Moves the clock by one step at each look at the condition, for work that needs both timers and real I/O. */
+    public void stepUntil(Duration step, BooleanSupplier condition) {
+        Eventually.until(() -> {
+            pass(step);
+            return condition.getAsBoolean();
+        });
+    }
+
     public void passUntil(BooleanSupplier condition) {
         passUntil("the condition", condition);
     }

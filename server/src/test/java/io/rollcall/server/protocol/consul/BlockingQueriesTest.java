@@ -15,16 +15,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class BlockingQueriesTest {
 
     private static final String SHOP = "/v1/health/service/shop";
     private static final Duration MOMENT = Duration.ofMillis(100);
 
     @AutoClose
-    private final LocalNode node = CatalogTest.start("limits.watchers=2", "shutdown.grace=1m");
+    private final LocalNode node = CatalogTest.start("limits.watchers=2", "shutdown.grace=5m");
 
     private final InstanceKey shop = node.register(at("SHOP", "a", "10.0.0.1", 8001));
 

@@ -10,20 +10,15 @@ import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Access, and the states of a node. */
-@Timeout(120)
 class ConsulFeatureTest {
 
     private static final String TOKEN = "X-Consul-Token";
@@ -111,27 +106,19 @@ class ConsulFeatureTest {
         AccessList access = new AccessList(folder).add("proxy", "read").add("ops", "admin");
         String secret = AccessList.secret("proxy");
         try (LocalNode node = CatalogTest.start("access.file=" + access.path())) {
-            HttpAnswer before = node.get(SHOP, TOKEN, secret);
-            URI blocking = URI.create(node.url() + SHOP + "?index=" + before.header("X-Consul-Index"));
-            CompletableFuture<HttpResponse<String>> answer = node.client()
-                    .sendAsync(
-                            HttpRequest.newBuilder(blocking)
-                                    .header(TOKEN, secret)
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString());
+            String blocking = SHOP + "?index=" + node.get(SHOP, TOKEN, secret).header("X-Consul-Index");
+            CompletableFuture<HttpAnswer> answer =
+                    CompletableFuture.supplyAsync(() -> node.get(blocking, TOKEN, secret), task -> new Thread(task).start());
             Eventually.until(() -> node.get("/metrics", "Authorization", AccessList.basic("ops"))
                     .text()
                     .contains("registry_consul_blocking_queries 1"));
 
             access.remove("proxy");
-            Eventually.until(() -> {
-                node.pass(Duration.ofMillis(200));
-                return node.get(SHOP, TOKEN, secret).status() == 401;
-            });
+            node.time.passUntil(() -> node.get(SHOP, TOKEN, secret).status() == 401);
             node.register(at("SHOP", "a", "10.0.0.1", 80));
             node.pass(Duration.ofSeconds(1));
 
-            assertThat(answer.join().statusCode()).isEqualTo(401);
+            answer.join().expect(401);
         }
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.Features;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.http.AccessList;
@@ -16,7 +17,6 @@ import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,9 +36,7 @@ class DnsFeatureTest {
     Path folder = Path.of(".");
 
     private static Config config(String settings) {
-        Map<String, String> values = new HashMap<>(Map.of("dns.port", "8600"));
-        Stream.of(settings.split(" ")).map(each -> each.split("=", 2)).forEach(pair -> values.put(pair[0], pair[1]));
-        return Features.config(values);
+        return Features.config(LocalNode.settings(("dns.port=8600 " + settings).split(" ", -1)));
     }
 
     @Test

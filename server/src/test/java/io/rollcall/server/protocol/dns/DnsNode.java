@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Eventually;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +29,7 @@ final class DnsNode implements AutoCloseable {
 
     static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int PATIENCE_MILLIS = (int) Eventually.PATIENCE.toMillis();
 
     final LocalNode node;
     final DnsServer server;

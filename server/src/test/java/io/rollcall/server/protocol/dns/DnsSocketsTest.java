@@ -91,6 +91,8 @@ class DnsSocketsTest {
             exchange(active, small);
 
             dns.node.pass(Duration.ofSeconds(1));
+            // The listener looks for idle connections each time that it wakes up.
+            exchange(active, small);
 
             awaitConnections(1);
             assertThat(exchange(active, small).getRcode()).isEqualTo(Rcode.NOERROR);

@@ -19,6 +19,7 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class GrpcClient implements AutoCloseable {
     GrpcClient(int nacosPort, @Nullable SslContext tls) {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), nacosPort + 1_000))
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Eventually.PATIENCE.toMillis())
                 .directExecutor()
                 .disableRetry();
         channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
@@ -135,7 +137,7 @@ final class GrpcClient implements AutoCloseable {
 
     /** Waits for the next request of the node. */
     JsonNode next(String type) {
-        NacosNode.eventually(() -> !received.isEmpty());
+        Eventually.until(() -> !received.isEmpty());
         Payload next = received.remove();
         assertThat(next.type()).isEqualTo(type);
         return JsonText.read(next.body());

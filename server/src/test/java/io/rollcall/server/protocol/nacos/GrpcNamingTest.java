@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
-import java.time.Duration;
+import io.rollcall.testkit.Eventually;
 import java.util.List;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AutoClose;
@@ -242,7 +242,7 @@ class GrpcNamingTest {
         client.send(new byte[] {0x12, 0x7f, 1});
 
         assertThat(client.ended)
-                .succeedsWithin(Duration.ofMinutes(1))
+                .succeedsWithin(Eventually.PATIENCE)
                 .asString()
                 .contains("no protobuf");
     }

@@ -9,6 +9,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,7 @@ class GrpcPushTest {
     @AfterEach
     void clients_leave_nothing_behind() {
         NODE.closeClients();
-        NacosNode.eventually(() -> NODE.gauge("registry_nacos_subscriptions") == 0);
+        Eventually.until(() -> NODE.gauge("registry_nacos_subscriptions") == 0);
         assertThat(NODE.local.budget.used(Share.UNREAD_FRAMES)).isZero();
     }
 
@@ -139,10 +140,7 @@ class GrpcPushTest {
         assertThat(drain).isNotDone();
 
         client.acknowledge(push);
-        NacosNode.eventually(() -> {
-            NODE.local.pass(Duration.ofMillis(1));
-            return drain.isDone();
-        });
+        NODE.local.time.stepUntil(Duration.ofMillis(20), drain::isDone);
 
         assertThat(drain.join().json().path("complete").asBoolean()).isTrue();
         assertThat(drain.join().json().path("watchers").asInt()).isOne();

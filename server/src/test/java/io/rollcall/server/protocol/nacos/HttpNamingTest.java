@@ -6,20 +6,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
-import java.io.ByteArrayInputStream;
+import io.rollcall.testkit.JsonText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,8 +31,6 @@ class HttpNamingTest {
     @AutoClose
     private static final NacosNode NODE =
             new NacosNode("limits.document-kib=16", "limits.watchers=1", "self-preservation.enabled=false");
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static String at(String service, int port) {
         return "?serviceName=DEFAULT_GROUP@@" + service + "&ip=10.0.0.1&port=" + port;
@@ -172,12 +171,8 @@ class HttpNamingTest {
         assertThat(NODE.get("/cs/configs?dataId=a&group=b").expect(404).text()).contains("keep a Nacos server");
         form("POST", "/cs/configs", "dataId=a&content=b").expect(404);
 
-        CompletableFuture<HttpAnswer> poll =
-                NODE.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=a");
-        NacosNode.eventually(() -> {
-            NODE.pass(1);
-            return poll.isDone();
-        });
+        CompletableFuture<HttpAnswer> poll = NODE.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=a");
+        NODE.local.time.stepUntil(Duration.ofSeconds(1), poll::isDone);
         poll.join().expect(404);
     }
 
@@ -199,7 +194,7 @@ class HttpNamingTest {
     @Test
     void pushes_go_to_the_address_of_the_request_until_the_client_stops_polling() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            socket.setSoTimeout(60_000);
+            socket.setSoTimeout((int) Eventually.PATIENCE.toMillis());
             String subscription = "&clientIP=not-the-sender&udpPort=" + socket.getLocalPort();
             assertThat(list("pushed", subscription).path("cacheMillis").asInt()).isEqualTo(10_000);
             // A subscriber beyond the limit still gets its list, and polls more often.
@@ -224,12 +219,12 @@ class HttpNamingTest {
         DatagramPacket packet = new DatagramPacket(new byte[65_536], 65_536);
         socket.receive(packet);
         assertThat(packet.getLength()).isLessThanOrEqualTo(1_024);
-        InputStream bytes = new ByteArrayInputStream(packet.getData(), 0, packet.getLength());
-        JsonNode push = JSON.readTree(packet.getData()[0] == '{' ? bytes : new GZIPInputStream(bytes));
+        byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
+        JsonNode push = JsonText.read(bytes[0] == '{' ? bytes : Gzip.unpack(bytes));
         for (String answer :
                 List.of("broken", "{\"type\":\"push-ack\",\"lastRefTime\":\"" + push.path("lastRefTime") + "\"}")) {
             socket.send(new DatagramPacket(answer.getBytes(UTF_8), answer.length(), packet.getSocketAddress()));
         }
-        return JSON.readTree(push.path("data").asText());
+        return JsonText.read(push.path("data").asText());
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.process.RollcallProcess;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.TestAuthority;
@@ -144,17 +145,11 @@ class NacosAccessTest {
         client.register("leaving", 1, "");
 
         access.remove("leaver");
-        NacosNode.eventually(() -> {
-            node.pass(1);
-            return node.get("/ns/service/list?accessToken=" + client.token).status() == 403;
-        });
+        node.local.time.passUntil(() -> node.get("/ns/service/list?accessToken=" + client.token).status() == 403);
         node.pass(5);
 
-        assertThat(client.ended).succeedsWithin(Duration.ofMinutes(1));
-        NacosNode.eventually(() -> {
-            node.pass(1);
-            return node.ids("LEAVING").isEmpty();
-        });
+        assertThat(client.ended).succeedsWithin(Eventually.PATIENCE);
+        node.local.time.stepUntil(Duration.ofSeconds(5), () -> node.ids("LEAVING").isEmpty());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.process.RollcallProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +24,13 @@ class NacosClusterTest {
                         "nacos.port=0",
                         "name=" + name,
                         "peers=file:" + folder.resolve("peers"),
-                        "cluster-secret-file=" + folder.resolve("secret"))
+                        "cluster-secret-file=" + RollcallProcess.secretFile(folder))
                 .on(time));
     }
 
     @Test
     void a_client_moves_between_nodes_and_outlives_one_without_a_gap_for_subscribers(@TempDir Path folder)
             throws IOException {
-        Files.writeString(folder.resolve("secret"), "0123456789abcdef0123456789abcdef");
         Files.writeString(folder.resolve("peers"), "");
         try (NacosNode a = start("a", folder);
                 NacosNode b = start("b", folder)) {

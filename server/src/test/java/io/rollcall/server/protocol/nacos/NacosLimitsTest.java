@@ -11,6 +11,7 @@ import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.Feature;
+import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NacosLimitsTest {
     @AutoClose
     private static final NacosNode NODE =
-            new NacosNode(16L << 20, "limits.connections=40", "limits.watchers=2", "limits.instances=2");
+            new NacosNode(LocalNode.with("nacos.port=0", "limits.connections=40", "limits.watchers=2", "limits.instances=2").heap(16L << 20));
 
     private final HeapBudget budget = NODE.local.budget;
 
@@ -34,7 +35,7 @@ class NacosLimitsTest {
     void clients_leave_nothing_in_the_budget() {
         NODE.closeClients();
         NODE.pass(5);
-        NacosNode.eventually(
+        Eventually.until(
                 () -> Stream.of(Share.CONNECTIONS, Share.REQUEST_BODIES, Share.UNREAD_ANSWERS, Share.UNREAD_FRAMES)
                         .allMatch(share -> budget.used(share) == 0));
     }
@@ -96,7 +97,7 @@ class NacosLimitsTest {
 
         assertThatThrownBy(() -> client.ask(new byte[1 << 20])).isInstanceOf(StatusRuntimeException.class);
 
-        assertThat(client.ended).succeedsWithin(Duration.ofMinutes(1));
+        assertThat(client.ended).succeedsWithin(Eventually.PATIENCE);
         assertThat(budget.refusals(Share.REQUEST_BODIES)).isPositive();
     }
 

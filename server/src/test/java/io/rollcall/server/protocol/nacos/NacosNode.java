@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos;
 
-import static org.awaitility.Awaitility.await;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.rollcall.client.model.InstanceKey;
@@ -13,7 +12,6 @@ import io.rollcall.testkit.HttpTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /** A node in virtual time with the Nacos protocol, and the clients of a test. As a target, it is the Nacos API v1. */
@@ -22,13 +20,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     private final List<GrpcClient> clients = new ArrayList<>();
 
     NacosNode(String... settings) {
-        this(Runtime.getRuntime().maxMemory(), settings);
-    }
-
-    NacosNode(long heapBytes, String... settings) {
-        this(LocalNode.with(Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings))
-                        .toArray(String[]::new))
-                .heap(heapBytes));
+        this(LocalNode.with(Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings)).toArray(String[]::new)));
     }
 
     NacosNode(LocalNode.Setup setup) {
@@ -69,14 +61,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     void awaitConnections(int count) {
-        eventually(() -> connections() == count);
-    }
-
-    static void eventually(Callable<Boolean> condition) {
-        await().atMost(Eventually.PATIENCE)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(2))
-                .until(condition);
+        Eventually.until(() -> connections() == count);
     }
 
     int connections() {

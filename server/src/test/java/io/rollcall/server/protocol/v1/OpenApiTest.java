@@ -3,7 +3,6 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.DisallowUnknownKeywordFactory;
 import com.networknt.schema.JsonMetaSchema;
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Compares the OpenAPI description of the native API with the answers of the server, in both directions. */
@@ -45,8 +43,8 @@ class OpenApiTest {
     @AutoClose
     private final LocalNode node = new LocalNode();
 
-    private JsonNode document = MissingNode.getInstance();
-    private JsonSchemaFactory schemas = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private final JsonNode document = node.get("/openapi.json").json();
+    private final JsonSchemaFactory schemas;
 
     /**
      * One call of an operation.
@@ -128,9 +126,7 @@ class OpenApiTest {
             new Call("GET", "/metrics", "/metrics", "", 200),
             new Call("GET", "/openapi.json", "/openapi.json", "", 200));
 
-    @BeforeEach
-    void read() {
-        document = node.get("/openapi.json").json();
+    OpenApiTest() {
         document.findParents("properties").forEach(OpenApiTest::allowNoMore);
         String text = document.toString();
         schemas = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012, builder -> builder.metaSchema(STRICT)

@@ -157,20 +157,20 @@ class PersistentChangesTest extends PersistentInstanceRequests {
 
     @ParameterizedTest
     @CsvSource({
-        "DELETE, /eureka/apps/DB/db-1, 200",
-        "DELETE, /api/v1/instances/DB/db-1, 200",
-        "PUT, /eureka/apps/DB/db-1/status?value=DOWN, 200",
-        "DELETE, /eureka/apps/DB/db-1/status, 200",
-        "PUT, /eureka/apps/DB/db-1/metadata?color=blue, 200",
-        "PUT, /api/v1/instances/DB/db-1/override?status=DOWN, 200",
-        "POST, /api/v1/instances/DB/db-1/drain?wait=1s, 200",
-        "POST, /api/v1/instances/DB/db-1/mode?ephemeral=true, 200"
+        "DELETE, /eureka/apps/DB/db-1",
+        "DELETE, /api/v1/instances/DB/db-1",
+        "PUT, /eureka/apps/DB/db-1/status?value=DOWN",
+        "DELETE, /eureka/apps/DB/db-1/status",
+        "PUT, /eureka/apps/DB/db-1/metadata?color=blue",
+        "PUT, /api/v1/instances/DB/db-1/override?status=DOWN",
+        "POST, /api/v1/instances/DB/db-1/drain?wait=1s",
+        "POST, /api/v1/instances/DB/db-1/mode?ephemeral=true"
     })
     void a_change_of_a_committed_entry_succeeds_at_a_node_that_has_not_received_it(
-            String method, String path, int status) {
+            String method, String path) {
         committedElsewhere();
 
-        assertThat(node.send(method, path, "").status()).isEqualTo(status);
+        node.send(method, path, "").expect(200);
     }
 
     @ParameterizedTest

@@ -1,16 +1,15 @@
 package io.rollcall.server.protocol.v1;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,21 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A watcher that stops reading does not affect others. It receives the current state when it reads again, and is
  * disconnected if that takes too long.
  */
-@Timeout(120)
 class SlowWatchersTest {
-    /** Real time counts for watchers too. This exceeds what any machine needs for a test. */
-    private static final Duration LAG = Duration.ofMinutes(5);
-
+    private static final Duration LAG = Duration.ofSeconds(30);
     private static final int QUICK = 3;
     /** A few dozen changes of this size fill all buffers of the system between two sockets. */
     private static final String PADDING = "x".repeat(200_000);
@@ -40,28 +33,23 @@ class SlowWatchersTest {
     private static final int MOST_ROUNDS = 200;
     private static final Pattern ROUND = Pattern.compile("\"round\":\"(\\d+)\"");
 
-    private final LocalNode node = new LocalNode("lease.longest=1h", "limits.watcher-lag=" + LAG.toMillis() + "ms");
+    @AutoClose
+    private final LocalNode node = new LocalNode("lease.longest=1h", "limits.watcher-lag=" + LAG.toSeconds() + "s");
+
+    @AutoClose
+    private final HttpConnection slow = new HttpConnection(node.port(), 4_096);
+
+    private final InputStream stream = slow.chunks();
     private final List<WatchReader> quick = new ArrayList<>();
-    private final Socket slow = new Socket();
     private int round;
 
-    @BeforeEach
-    void watch() throws IOException {
+    SlowWatchersTest() throws IOException {
         for (int i = 0; i < QUICK; i++) {
             quick.add(new WatchReader(node.port(), "").begun());
         }
-        slow.setReceiveBufferSize(4_096);
-        slow.setSoTimeout(60_000);
-        slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port()));
-        slow.getOutputStream()
-                .write("GET /api/v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.UTF_8));
-        Eventually.until(() -> node.watches.watchers() == QUICK + 1);
-    }
-
-    @AfterEach
-    void stop() throws IOException {
-        slow.close();
-        node.close();
+        slow.send("GET /api/v1/watch HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        slow.read(true).expect(200);
+        assertThat(stream.read()).as("the first comment").isEqualTo(':');
     }
 
     /** Makes one change, and waits until all other watchers have received it. */
@@ -71,13 +59,8 @@ class SlowWatchersTest {
         node.register(fat.withMoreMetadata(Map.of("padding", PADDING, "round", "" + round))
                 .withLastDirtyTimestamp(fat.lastDirtyTimestamp() + round));
         String told = "\"round\":\"" + round + "\"";
-        Awaitility.await("all other watchers receive change " + round)
-                .atMost(Duration.ofMinutes(1))
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(1))
-                .until(() -> quick.stream()
-                        .allMatch(reader ->
-                                reader.shown().getOrDefault("FAT/fat-1", "").contains(told)));
+        Eventually.until( () -> quick.stream()
+                .allMatch(reader -> reader.shown().getOrDefault("FAT/fat-1", "").contains(told)));
     }
 
     private void changeUntilMarked() {
@@ -93,7 +76,7 @@ class SlowWatchersTest {
         StringBuilder text = new StringBuilder();
         byte[] buffer = new byte[65_536];
         while (rounds.isEmpty() || rounds.get(rounds.size() - 1) < last) {
-            int count = slow.getInputStream().read(buffer);
+            int count = stream.read(buffer);
             assertThat(count)
                     .as("received %s before the connection ended", rounds)
                     .isPositive();
@@ -142,9 +125,9 @@ class SlowWatchersTest {
     }
 
     @Test
-    void a_watcher_that_never_reads_again_is_disconnected_and_delays_no_other_watcher() throws IOException {
+    void a_watcher_that_never_reads_again_is_disconnected_and_delays_no_other_watcher() {
         changeUntilMarked();
-        node.pass(LAG.minusMinutes(2));
+        node.pass(LAG.minusMillis(500));
         change();
         assertThat(node.watches.watchers()).isEqualTo(QUICK + 1);
         // Buffers that grow can take the queued data, and the time then begins anew.
@@ -160,15 +143,6 @@ class SlowWatchersTest {
             assertThat(reader.changes()).hasSize(round);
         });
         // The watcher can still read the data that had arrived, and then the end of the stream.
-        byte[] buffer = new byte[65_536];
-        boolean ended = false;
-        while (!ended) {
-            try {
-                ended = slow.getInputStream().read(buffer) < 0;
-            } catch (IOException reset) {
-                ended = !(reset instanceof SocketTimeoutException);
-                assertThat(ended).isTrue();
-            }
-        }
+        assertThatCode(slow::rest).doesNotThrowAnyException();
     }
 }

@@ -53,9 +53,13 @@ class WatchAcrossNodesTest {
         return new WatchReader(mesh.nodes.get(node).port(), "").begun();
     }
 
-    private WatchReader goOn(WatchReader reader, int node) {
+    private WatchReader goOn(WatchReader reader, int node, String filter) {
         reader.close();
-        return reader.goOn(mesh.nodes.get(node).port(), "").begun();
+        WatchReader back = reader.goOn(mesh.nodes.get(node).port(), filter);
+        Eventually.until(() -> back.comments() > 0);
+        // A node waits a second for writes that the token names and that it lacks.
+        mesh.time.pass(Duration.ofMillis(1_100));
+        return back.begun();
     }
 
     private Instance instance(String app, String id, int content) {
@@ -63,7 +67,7 @@ class WatchAcrossNodesTest {
                 .withLease(new LeaseTerms(5, 20))
                 .withMoreMetadata(Map.of("content", "" + content))
                 .withVips(new Vips("vip-" + content % 2, null))
-                .withLastDirtyTimestamp(mesh.nowMillis());
+                .withLastDirtyTimestamp(mesh.time.millis());
     }
 
     private InstanceKey register(int node, String app, String id) {
@@ -86,12 +90,12 @@ class WatchAcrossNodesTest {
         mesh.nodes.get(2).cancel(two);
         register(1, "SHOP", "shop-3");
 
-        WatchReader back = goOn(reader, 2);
+        WatchReader back = goOn(reader, 2, "");
 
         assertThat(back.events()).hasSize(1);
         assertThat(back.changes()).containsExactlyInAnyOrder("DELETED SHOP/shop-2", "MODIFIED SHOP/shop-3 UP");
         assertShows(back, 2);
-        assertThat(goOn(back, 1).changes()).isEmpty();
+        assertThat(goOn(back, 1, "").changes()).isEmpty();
     }
 
     @Test
@@ -107,10 +111,10 @@ class WatchAcrossNodesTest {
         WatchReader reader = watch(0);
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
 
-        reader = goOn(reader, 1);
+        reader = goOn(reader, 1, "");
         assertThat(reader.events().get(0).type()).isEqualTo("changes");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-1");
-        reader = goOn(reader, 2);
+        reader = goOn(reader, 2, "");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
         mesh.cut(1, false);
         mesh.pass(Duration.ofSeconds(3));
@@ -134,7 +138,7 @@ class WatchAcrossNodesTest {
         register(1, "SHOP", "shop-2");
         mesh.restart(0);
 
-        WatchReader back = goOn(reader, 0);
+        WatchReader back = goOn(reader, 0, "");
 
         assertThat(back.events().get(0).type()).isEqualTo("changes");
         assertShows(back, 0);
@@ -150,8 +154,8 @@ class WatchAcrossNodesTest {
         mesh.cut(0, false);
         mesh.restart(0);
 
-        assertThat(goOn(reader, 1).shown()).containsOnlyKeys("SHOP/shop-1");
-        assertThat(goOn(reader, 0).shown()).containsOnlyKeys("SHOP/shop-1");
+        assertThat(goOn(reader, 1, "").shown()).containsOnlyKeys("SHOP/shop-1");
+        assertThat(goOn(reader, 0, "").shown()).containsOnlyKeys("SHOP/shop-1");
     }
 
     @Test
@@ -174,10 +178,11 @@ class WatchAcrossNodesTest {
             Eventually.until(() -> reader.shown().toString().contains("OUT_OF_SERVICE"));
         }
         mesh.cut(2, true);
-        report = mesh.nodes
-                .get(0)
-                .post("/api/v1/instances/SHOP/shop-0/drain?wait=1s", "")
-                .json();
+        long before = mesh.lastQuery;
+        drained = mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=1s", "");
+        Eventually.until(() -> mesh.lastQuery != before);
+        mesh.time.pass(Duration.ofMillis(1_100));
+        report = drained.join().json();
         assertThat(report.path("complete").asBoolean()).isFalse();
         assertThat(report.at("/nodes/2/state").asText()).isEqualTo("UNANSWERED");
     }
@@ -207,7 +212,7 @@ class WatchAcrossNodesTest {
      * the previous node.
      */
     private boolean isBroughtBySilence(WatchReader reader, int node) {
-        ReaderPosition past = standing(reader.token());
+        ReaderPosition past = WatchToken.read(reader.token()).orElseThrow().position();
         ReaderPosition deaf =
                 new ReaderPosition(past.node(), past.unnamed(), past.writers(), new TreeSet<>(), past.retired());
         Map<String, String> shown = mesh.shown(node, WatchAcrossNodesTest::everything);
@@ -223,10 +228,6 @@ class WatchAcrossNodesTest {
             }
         });
         return brought[0];
-    }
-
-    private static ReaderPosition standing(String token) {
-        return WatchToken.read(token).orElseThrow().position();
     }
 
     private final class Walk {
@@ -267,7 +268,7 @@ class WatchAcrossNodesTest {
                 if (isBroughtBySilence(reader, node)) {
                     broughtBySilence++;
                 }
-                reader = reader.goOn(mesh.nodes.get(node).port(), filter).begun();
+                reader = goOn(reader, node, filter);
                 away = false;
             }
 

@@ -34,6 +34,9 @@ final class WatchMesh implements AutoCloseable {
     final List<LocalNode> nodes = new ArrayList<>();
     final VirtualTime time = new VirtualTime();
     final MemoryStore store = new MemoryStore("mesh", time);
+    /** The number of the last drain that has asked the other nodes. */
+    volatile long lastQuery;
+
     private final List<ConcurrentLinkedQueue<RecordWriter.OwnWrite>> written = new ArrayList<>();
     private final Set<Integer> cut = new HashSet<>();
     private final UnaryOperator<LocalNode.Setup> setup;
@@ -62,6 +65,7 @@ final class WatchMesh implements AutoCloseable {
 
     /** Asks the other nodes whether their watchers have received a change. */
     private Map<String, Optional<PeerAnswer.Watching>> watching(int index, PeerRequest.DeliveryQuery told) {
+        lastQuery = told.number();
         TreeMap<String, Optional<PeerAnswer.Watching>> said = new TreeMap<>();
         for (int other = 0; other < nodes.size(); other++) {
             if (other != index) {
@@ -76,10 +80,6 @@ final class WatchMesh implements AutoCloseable {
 
     void eachSecond(Runnable task) {
         eachSecond = task;
-    }
-
-    long nowMillis() {
-        return time.millis();
     }
 
     /** Isolates a node from the others, or reconnects it. */

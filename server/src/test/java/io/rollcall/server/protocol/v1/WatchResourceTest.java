@@ -11,7 +11,6 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -177,6 +176,7 @@ class WatchResourceTest {
         node.register("SHOP", "shop-1");
         node.register("SHOP", "shop-2");
         node.state.mayBeRead(true);
+        node.pass(Duration.ofMillis(200));
         Eventually.until(() -> reader.shown().size() == 2);
         assertThat(reader.changes()).containsExactly("ADDED SHOP/shop-2 UP");
     }
@@ -238,7 +238,7 @@ class WatchResourceTest {
         for (int i = 0; i < 5; i++) {
             watch("").close();
         }
-        node.time.passUntil(() -> node.watches.watchers() == 1);
+        node.time.stepUntil(Duration.ofSeconds(3), () -> node.watches.watchers() == 1);
         assertThat(stays.hasEnded()).isFalse();
     }
 
@@ -264,7 +264,7 @@ class WatchResourceTest {
     }
 
     @Test
-    void watchers_are_notified_when_the_node_stops() throws IOException {
+    void watchers_are_notified_when_the_node_stops() {
         WatchReader reader = watch("");
 
         node.close();

@@ -14,17 +14,21 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class EntryRestorerTest {
     private static final Instance INSTANCE = LocalNode.instance("DB", "db-1");
+
+    @AutoClose
+    private final LocalNode node = new LocalNode();
 
     private static BackupEntry entry(InstanceStatus override) {
         Registration registration = new Registration(override, 0, 0, 0, 0, 0, ActionType.ADDED, false);
         return new BackupEntry(new RegisteredInstance(INSTANCE, registration), 0);
     }
 
-    private static EntryRestorer.Report restore(LocalNode node, BackupEntry entry) {
+    private EntryRestorer.Report restore( BackupEntry entry) {
         return new EntryRestorer(node.registry, Caller.NODE)
                 .restore(List.of(entry))
                 .join();
@@ -33,34 +37,30 @@ class EntryRestorerTest {
     @Test
     void an_entry_whose_answers_are_lost_is_restored_by_the_same_request_and_never_up_before_its_override() {
         BackupEntry entry = entry(InstanceStatus.OUT_OF_SERVICE);
-        try (LocalNode node = new LocalNode()) {
-            node.store.simulate(Fault.UNANSWERED);
-            assertThat(restore(node, entry).failure()).isPresent();
-            assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        node.store.simulate(Fault.UNANSWERED);
+        assertThat(restore( entry).failure()).isPresent();
+        assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-            node.store.simulate(Fault.NONE);
-            assertThat(restore(node, entry))
-                    .isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
+        node.store.simulate(Fault.NONE);
+        assertThat(restore( entry))
+                .isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
 
-            PersistentEntry stored = node.store.copy().entries().get(0);
-            assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
-            assertThat(stored.override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-            assertThat(restore(node, entry).result().restored()).isEqualTo(1);
-            assertThat(node.store.copy().seq()).isEqualTo(stored.version());
-        }
+        PersistentEntry stored = node.store.copy().entries().get(0);
+        assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
+        assertThat(stored.override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        assertThat(restore( entry).result().restored()).isEqualTo(1);
+        assertThat(node.store.copy().seq()).isEqualTo(stored.version());
     }
 
     @Test
     void an_entry_that_is_registered_during_the_restore_stays() {
-        try (LocalNode node = new LocalNode()) {
-            node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
+        node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
 
-            EntryRestorer.Report report = restore(node, entry(InstanceStatus.UNKNOWN));
+        EntryRestorer.Report report = restore( entry(InstanceStatus.UNKNOWN));
 
-            assertThat(report.result().restored()).isZero();
-            assertThat(report.result().left())
-                    .containsExactly(new RestoreDocument.Left("DB", "db-1", "it changed during the restore"));
-            assertThat(node.held(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
-        }
+        assertThat(report.result().restored()).isZero();
+        assertThat(report.result().left())
+                .containsExactly(new RestoreDocument.Left("DB", "db-1", "it changed during the restore"));
+        assertThat(node.held(INSTANCE.key()).status()).isEqualTo(InstanceStatus.DOWN);
     }
 }
