@@ -55,14 +55,24 @@ public record CommandRun(int code, String out, String err) {
     }
 
     private static CommandRun run(
-            Map<String, String> environment, InstantSource wall, LongSupplier nanos, Console.Sleeper sleeper, String... arguments) {
+            Map<String, String> environment,
+            InstantSource wall,
+            LongSupplier nanos,
+            Console.Sleeper sleeper,
+            String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         Level before = root.getLevel();
         try {
             Console console = new Console(
-                    environment, new PrintWriter(out, true), new PrintWriter(err, true), wall, nanos, sleeper, usual -> Eventually.PATIENCE);
+                    environment,
+                    new PrintWriter(out, true),
+                    new PrintWriter(err, true),
+                    wall,
+                    nanos,
+                    sleeper,
+                    usual -> Eventually.PATIENCE);
             return new CommandRun(Commands.run(console, arguments), out.toString(), err.toString());
         } finally {
             // Some commands log less, and other tests in this process read the log.

@@ -1,6 +1,5 @@
 package io.rollcall.server;
 
-
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.InstanceBody;
 import java.util.List;

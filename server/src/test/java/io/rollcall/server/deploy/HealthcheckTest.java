@@ -32,7 +32,10 @@ class HealthcheckTest {
         script.environment().put("ROLLCALL_CONFIG", file.toString());
         // Bash reads this file first. It lengthens the 5 s that the script waits for the answer.
         String patientRead = "read() { builtin read \"${@/#5/" + Eventually.PATIENCE.toSeconds() + "}\"; }";
-        script.environment().put("BASH_ENV", Files.writeString(folder.resolve("read"), patientRead).toString());
+        script.environment()
+                .put(
+                        "BASH_ENV",
+                        Files.writeString(folder.resolve("read"), patientRead).toString());
         script.environment().putAll(environment);
         return TestProcess.start(script.redirectErrorStream(true), line -> {}).awaitEnd(Eventually.PATIENCE);
     }

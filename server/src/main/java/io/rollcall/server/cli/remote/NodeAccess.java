@@ -54,7 +54,8 @@ public record NodeAccess(
 
     /** Forgets the namespace of the variable, and keeps that of the option. */
     NodeAccess withoutDefaultNamespace() {
-        Optional<OptionValue> typed = namespace.filter(given -> given.source().equals(CommandVariable.NAMESPACE.option()));
+        Optional<OptionValue> typed =
+                namespace.filter(given -> given.source().equals(CommandVariable.NAMESPACE.option()));
         return new NodeAccess(trustedPath, trusted, credentials, areCredentialsTyped, typed, timeouts);
     }
 

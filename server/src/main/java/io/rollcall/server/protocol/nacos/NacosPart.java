@@ -56,6 +56,7 @@ public final class NacosPart implements Feature.Part {
     private final GrpcSessions sessions;
     private final GrpcRequests requests;
     private final GrpcPort grpc;
+    private final Duration moveTime;
     private final UdpPush udp;
     private final List<Object> resources;
     private @Nullable EventLoopGroup threads;
@@ -83,6 +84,7 @@ public final class NacosPart implements Feature.Part {
         requests = new GrpcRequests(config, naming, listings, logins, sessions, node::mayBeRead);
         grpc = new GrpcPort(
                 config, sessions, requests, node.budget(), node.http().connections());
+        moveTime = environment.realLimit(GrpcPort.MOVE_TIME);
         udp = new UdpPush(hub);
         resources = List.of(
                 new NamingResource(
@@ -171,7 +173,7 @@ public final class NacosPart implements Feature.Part {
     /** Clients move while this node still replicates and pushes. */
     @Override
     public void stopping() {
-        grpc.close();
+        grpc.close(moveTime);
     }
 
     @Override

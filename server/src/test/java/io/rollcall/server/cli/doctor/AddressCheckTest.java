@@ -8,13 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class AddressCheckTest {
     private static AddressCheck check(String... settings) {
-        return new AddressCheck(config(("name=a insecure=true cluster-secret-file=x " + String.join(" ", settings)).split(" ", -1)));
+        return new AddressCheck(
+                config(("name=a insecure=true cluster-secret-file=x " + String.join(" ", settings)).split(" ", -1)));
     }
 
     @Test
     void a_node_among_the_eureka_servers_is_found() {
         assertProblem(
-                check("peers=http://a:8761,http://b:8761", "eureka-peers=http://B:8761/eureka/,http://u:p@eureka:8761/eureka/"),
+                check(
+                        "peers=http://a:8761,http://b:8761",
+                        "eureka-peers=http://B:8761/eureka/,http://u:p@eureka:8761/eureka/"),
                 "eureka-peers names nodes that peers names too: http://b:8761/eureka/",
                 "--eureka-peers http://***@eureka:8761/eureka/");
     }

@@ -70,7 +70,8 @@ class DoctorCommandTest {
         String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
         int port = Ports.free();
         try (LocalNode c = new LocalNode("name=c", secret);
-                LocalNode a = LocalNode.with("name=a", "port=" + port, "peers=http://127.0.0.1:" + port + "," + c.url(), secret)
+                LocalNode a = LocalNode.with(
+                                "name=a", "port=" + port, "peers=http://127.0.0.1:" + port + "," + c.url(), secret)
                         .on(c.time)
                         .start()) {
             a.pass(Duration.ofSeconds(5));

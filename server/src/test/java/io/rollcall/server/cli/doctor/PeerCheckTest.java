@@ -51,11 +51,13 @@ class PeerCheckTest {
     }
 
     private PeerCheck check(String address, String secret) {
-        HttpClient http = PeerHttpClient.settings(io).connectTimeout(Eventually.PATIENCE).build();
+        HttpClient http =
+                PeerHttpClient.settings(io).connectTimeout(Eventually.PATIENCE).build();
         return new PeerCheck(
                 config("peers=" + address, "cluster-secret-file=" + secretFile),
                 List.of(new PeerAddress(address)),
-                new PeerGreeting(new PeerHttpClient(http, io, loop), ClusterSecret.of(secret), "a", new SecureRandom()));
+                new PeerGreeting(
+                        new PeerHttpClient(http, io, loop), ClusterSecret.of(secret), "a", new SecureRandom()));
     }
 
     @Test

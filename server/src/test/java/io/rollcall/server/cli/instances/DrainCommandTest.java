@@ -65,7 +65,8 @@ class DrainCommandTest {
         mock.stubFor(post(anyUrl()).willReturn(okJson(BEHIND)));
         LongSupplier nanos = () -> mock.getAllServeEvents().size() * 600_000_000L;
 
-        CommandRun run = CommandRun.onClock(nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
+        CommandRun run = CommandRun.onClock(
+                nanos, pause -> {}, "drain", "SHOP", "s-1", "--wait", "1s", "--json", "--at", mock.baseUrl());
 
         run.expectFailure(1, "out of service, but not all clients know: 2 of 12");
     }

@@ -167,7 +167,6 @@ class RegisterCommandTest {
                 "register shop --id a --port 80 --now -- no-such-program|cannot start the program",
             })
     void a_wrong_argument_ends_with_2_and_one_line(String arguments, String message) {
-        CommandRun.at(idle, arguments.split(" ", -1))
-                .expectFailure(2, message);
+        CommandRun.at(idle, arguments.split(" ", -1)).expectFailure(2, message);
     }
 }

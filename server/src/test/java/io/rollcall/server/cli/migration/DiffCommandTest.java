@@ -66,8 +66,8 @@ class DiffCommandTest {
     }
 
     private CommandRun watch(String length, String timeout) {
-        String command = "diff %s %s --watch --for %s --timeout %s"
-                .formatted(ours.url(), theirs.url(), length, timeout);
+        String command =
+                "diff %s %s --watch --for %s --timeout %s".formatted(ours.url(), theirs.url(), length, timeout);
         return CommandRun.onClock(() -> nanos, this::pause, command.split(" ", -1));
     }
 

@@ -172,8 +172,8 @@ class ImportCommandTest {
     void a_dry_run_without_a_target_reads_only_the_source() {
         old.lists(shown(instance("ORDERS", "o")));
 
-        CommandRun run = CommandRun.of("import", "--from", old.url(), "--dry-run")
-                .expect(0);
+        CommandRun run =
+                CommandRun.of("import", "--from", old.url(), "--dry-run").expect(0);
 
         assertThat(run.out()).contains("1 instance would come over").doesNotContain("to: ");
     }

@@ -107,8 +107,8 @@ class ConsulFeatureTest {
         String secret = AccessList.secret("proxy");
         try (LocalNode node = CatalogTest.start("access.file=" + access.path())) {
             String blocking = SHOP + "?index=" + node.get(SHOP, TOKEN, secret).header("X-Consul-Index");
-            CompletableFuture<HttpAnswer> answer =
-                    CompletableFuture.supplyAsync(() -> node.get(blocking, TOKEN, secret), task -> new Thread(task).start());
+            CompletableFuture<HttpAnswer> answer = CompletableFuture.supplyAsync(
+                    () -> node.get(blocking, TOKEN, secret), task -> new Thread(task).start());
             Eventually.until(() -> node.get("/metrics", "Authorization", AccessList.basic("ops"))
                     .text()
                     .contains("registry_consul_blocking_queries 1"));

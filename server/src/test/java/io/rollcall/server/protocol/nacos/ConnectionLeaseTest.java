@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** How the instances of gRPC clients follow their connections. */
 class ConnectionLeaseTest {
     @AutoClose
-    private final NacosNode node = new NacosNode("shutdown.grace=10s");
+    private final NacosNode node = new NacosNode("shutdown.grace=2m");
 
     @Test
     void a_live_connection_keeps_its_instances_and_a_closed_one_loses_them_after_the_time_to_reconnect() {

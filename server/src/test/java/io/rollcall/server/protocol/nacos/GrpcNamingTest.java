@@ -241,10 +241,7 @@ class GrpcNamingTest {
     void a_broken_message_on_the_stream_ends_it_with_the_cause() {
         client.send(new byte[] {0x12, 0x7f, 1});
 
-        assertThat(client.ended)
-                .succeedsWithin(Eventually.PATIENCE)
-                .asString()
-                .contains("no protobuf");
+        assertThat(client.ended).succeedsWithin(Eventually.PATIENCE).asString().contains("no protobuf");
     }
 
     @Test

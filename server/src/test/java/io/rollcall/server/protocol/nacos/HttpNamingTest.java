@@ -171,7 +171,8 @@ class HttpNamingTest {
         assertThat(NODE.get("/cs/configs?dataId=a&group=b").expect(404).text()).contains("keep a Nacos server");
         form("POST", "/cs/configs", "dataId=a&content=b").expect(404);
 
-        CompletableFuture<HttpAnswer> poll = NODE.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=a");
+        CompletableFuture<HttpAnswer> poll =
+                NODE.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=a");
         NODE.local.time.stepUntil(Duration.ofSeconds(1), poll::isDone);
         poll.join().expect(404);
     }

@@ -145,11 +145,13 @@ class NacosAccessTest {
         client.register("leaving", 1, "");
 
         access.remove("leaver");
-        node.local.time.passUntil(() -> node.get("/ns/service/list?accessToken=" + client.token).status() == 403);
+        node.local.time.passUntil(
+                () -> node.get("/ns/service/list?accessToken=" + client.token).status() == 403);
         node.pass(5);
 
         assertThat(client.ended).succeedsWithin(Eventually.PATIENCE);
-        node.local.time.stepUntil(Duration.ofSeconds(5), () -> node.ids("LEAVING").isEmpty());
+        node.local.time.stepUntil(
+                Duration.ofSeconds(5), () -> node.ids("LEAVING").isEmpty());
     }
 
     @Test

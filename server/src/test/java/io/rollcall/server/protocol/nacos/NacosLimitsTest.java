@@ -26,8 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The limits and the heap budget of a node, for Nacos clients. The tests share a node. */
 class NacosLimitsTest {
     @AutoClose
-    private static final NacosNode NODE =
-            new NacosNode(LocalNode.with("nacos.port=0", "limits.connections=40", "limits.watchers=2", "limits.instances=2").heap(16L << 20));
+    private static final NacosNode NODE = new NacosNode(
+            LocalNode.with("nacos.port=0", "limits.connections=40", "limits.watchers=2", "limits.instances=2")
+                    .heap(16L << 20));
 
     private final HeapBudget budget = NODE.local.budget;
 

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos;
 
-
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
@@ -20,7 +19,8 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     private final List<GrpcClient> clients = new ArrayList<>();
 
     NacosNode(String... settings) {
-        this(LocalNode.with(Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings)).toArray(String[]::new)));
+        this(LocalNode.with(
+                Stream.concat(Stream.of("nacos.port=0"), Stream.of(settings)).toArray(String[]::new)));
     }
 
     NacosNode(LocalNode.Setup setup) {

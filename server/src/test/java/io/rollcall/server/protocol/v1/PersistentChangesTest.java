@@ -166,8 +166,7 @@ class PersistentChangesTest extends PersistentInstanceRequests {
         "POST, /api/v1/instances/DB/db-1/drain?wait=1s",
         "POST, /api/v1/instances/DB/db-1/mode?ephemeral=true"
     })
-    void a_change_of_a_committed_entry_succeeds_at_a_node_that_has_not_received_it(
-            String method, String path) {
+    void a_change_of_a_committed_entry_succeeds_at_a_node_that_has_not_received_it(String method, String path) {
         committedElsewhere();
 
         node.send(method, path, "").expect(200);

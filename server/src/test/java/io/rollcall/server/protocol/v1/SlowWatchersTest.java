@@ -59,7 +59,7 @@ class SlowWatchersTest {
         node.register(fat.withMoreMetadata(Map.of("padding", PADDING, "round", "" + round))
                 .withLastDirtyTimestamp(fat.lastDirtyTimestamp() + round));
         String told = "\"round\":\"" + round + "\"";
-        Eventually.until( () -> quick.stream()
+        Eventually.until(() -> quick.stream()
                 .allMatch(reader -> reader.shown().getOrDefault("FAT/fat-1", "").contains(told)));
     }
 

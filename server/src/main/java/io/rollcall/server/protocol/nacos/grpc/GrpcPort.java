@@ -51,7 +51,7 @@ public final class GrpcPort {
     private static final int ENVELOPE_BYTES = 65_536;
 
     /** Longest wait for clients to move. With a single node, they have nowhere to go. */
-    private static final Duration MOVE_TIME = Duration.ofSeconds(2);
+    public static final Duration MOVE_TIME = Duration.ofSeconds(2);
 
     private final Config config;
     private final GrpcSessions sessions;
@@ -173,13 +173,13 @@ public final class GrpcPort {
         }
     }
 
-    /** Asks the clients to move, waits briefly for them, and closes the port. Cancels no instance. */
-    public void close() {
+    /** Asks the clients to move, waits at most {@code moveTime} for them, and closes the port. Cancels no instance. */
+    public void close(Duration moveTime) {
         if (server == null) {
             return;
         }
         long wait =
-                Math.min(MOVE_TIME.toMillis(), config.get(Keys.SHUTDOWN_GRACE).toMillis());
+                Math.min(moveTime.toMillis(), config.get(Keys.SHUTDOWN_GRACE).toMillis());
         try {
             sessions.askToMove().get(wait, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {

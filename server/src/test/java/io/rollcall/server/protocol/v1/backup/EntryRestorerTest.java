@@ -28,7 +28,7 @@ class EntryRestorerTest {
         return new BackupEntry(new RegisteredInstance(INSTANCE, registration), 0);
     }
 
-    private EntryRestorer.Report restore( BackupEntry entry) {
+    private EntryRestorer.Report restore(BackupEntry entry) {
         return new EntryRestorer(node.registry, Caller.NODE)
                 .restore(List.of(entry))
                 .join();
@@ -38,17 +38,17 @@ class EntryRestorerTest {
     void an_entry_whose_answers_are_lost_is_restored_by_the_same_request_and_never_up_before_its_override() {
         BackupEntry entry = entry(InstanceStatus.OUT_OF_SERVICE);
         node.store.simulate(Fault.UNANSWERED);
-        assertThat(restore( entry).failure()).isPresent();
+        assertThat(restore(entry).failure()).isPresent();
         assertThat(node.held(entry.key()).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
         node.store.simulate(Fault.NONE);
-        assertThat(restore( entry))
+        assertThat(restore(entry))
                 .isEqualTo(new EntryRestorer.Report(new RestoreDocument(1, List.of()), Optional.empty()));
 
         PersistentEntry stored = node.store.copy().entries().get(0);
         assertThat(stored.encoded().status()).isEqualTo(InstanceStatus.UP);
         assertThat(stored.override()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-        assertThat(restore( entry).result().restored()).isEqualTo(1);
+        assertThat(restore(entry).result().restored()).isEqualTo(1);
         assertThat(node.store.copy().seq()).isEqualTo(stored.version());
     }
 
@@ -56,7 +56,7 @@ class EntryRestorerTest {
     void an_entry_that_is_registered_during_the_restore_stays() {
         node.persist(INSTANCE.withStatus(InstanceStatus.DOWN));
 
-        EntryRestorer.Report report = restore( entry(InstanceStatus.UNKNOWN));
+        EntryRestorer.Report report = restore(entry(InstanceStatus.UNKNOWN));
 
         assertThat(report.result().restored()).isZero();
         assertThat(report.result().left())

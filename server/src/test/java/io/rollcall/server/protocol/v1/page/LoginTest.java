@@ -46,9 +46,7 @@ class LoginTest {
 
         assertThat(node.get("/", "Accept", "*/*").expect(401).header("WWW-Authenticate"))
                 .startsWith("Basic ");
-        assertThat(node.get("/eureka/apps", "Accept", "text/html")
-                        .expect(401)
-                        .header("WWW-Authenticate"))
+        assertThat(node.get("/eureka/apps", "Accept", "text/html").expect(401).header("WWW-Authenticate"))
                 .startsWith("Basic ");
         assertThat(node.get("/page.json", "X-Requested-With", "XMLHttpRequest")
                         .expect(401)
@@ -70,8 +68,7 @@ class LoginTest {
         String[] reader = token(node, "reader").split("\\.", -1);
         String ops = token(node, "ops").split("\\.", -1)[2];
 
-        identity(node, String.join(".", reader[0], reader[1], ops, reader[3]))
-                .expect(401);
+        identity(node, String.join(".", reader[0], reader[1], ops, reader[3])).expect(401);
         identity(node, String.join(".", reader[0], reader[1] + "0", reader[2], reader[3]))
                 .expect(401);
         identity(node, "Bearer login.x").expect(401);
