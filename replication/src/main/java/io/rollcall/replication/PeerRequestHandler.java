@@ -1,7 +1,8 @@
 package io.rollcall.replication;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.PullSource;
+import io.rollcall.replication.distro.Reconciler;
 import io.rollcall.replication.distro.Synchronizer;
 import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.NodeId;
@@ -26,7 +27,6 @@ final class PeerRequestHandler {
 
     private final Replica replica;
     private final ReplicaParts parts;
-    private final DistroProtocol distro;
     private final PeerLinks links;
     private final Synchronizer synchronizer;
     private final Loop loop;
@@ -43,7 +43,6 @@ final class PeerRequestHandler {
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
         this.replica = replica;
         this.parts = replica.parts();
-        this.distro = new DistroProtocol(replica);
         this.links = links;
         this.synchronizer = synchronizer;
         this.loop = loop;
@@ -68,13 +67,13 @@ final class PeerRequestHandler {
         links.requested(sender);
         return switch (kind) {
             case BATCH -> receive(sender, (PeerRequest.Batch) request);
-            case PULL -> distro.part((PeerRequest.Pull) request, partBytes);
+            case PULL -> parts.lock.call(() -> new PullSource(parts).part((PeerRequest.Pull) request, partBytes));
             case DIGEST -> {
-                distro.agreeOn(((PeerRequest.Digest) request).key());
-                yield distro.root();
+                parts.lock.run(() -> parts.state.agreeOnDigestKey(((PeerRequest.Digest) request).key()));
+                yield parts.lock.call(new Reconciler(parts)::root);
             }
-            case BUCKETS -> distro.list((PeerRequest.Buckets) request);
-            case REPAIR -> distro.repair((PeerRequest.Repair) request);
+            case BUCKETS -> parts.lock.call(() -> new Reconciler(parts).list((PeerRequest.Buckets) request));
+            case REPAIR -> parts.lock.call(() -> new Reconciler(parts).repair((PeerRequest.Repair) request));
             case FORWARD -> parts.lock.call(() -> parts.takeovers.renew(sender, (PeerRequest.Forward) request));
             case CLAIM -> parts.lock.call(() -> parts.claims.judge(sender, (PeerRequest.Claims) request));
             case INQUIRY -> new PeerAnswer.Insight(inquiries.apply(((PeerRequest.Inquiry) request).question()));

@@ -11,11 +11,12 @@ import io.rollcall.replication.wire.PeerRequest;
  * either side lacks. Writes that are still being replicated also cause a difference. Therefore a round goes beyond the
  * first step only if the previous round with the same peer found a difference too.
  *
- * <p>A state machine without clock or I/O: it receives each answer and returns the next step.
+ * <p>A state machine without clock or I/O: it receives each answer and returns the next step. Guarded by the replica's
+ * lock.
  *
  * @param drillsDown whether to examine a difference
  */
-public record DigestRound(DistroProtocol mine, boolean drillsDown) {
+public record DigestRound(Reconciler mine, boolean drillsDown) {
 
     public sealed interface Step {
         /** Send this request to the peer. */
@@ -42,21 +43,21 @@ public record DigestRound(DistroProtocol mine, boolean drillsDown) {
             return compared(theirs);
         }
         if (answer instanceof PeerAnswer.Listing theirs) {
-            mine.agreeOn(theirs.key());
+            mine.state().agreeOnDigestKey(theirs.key());
             if (theirs.buckets().isEmpty()) {
                 return new Step.Ended(ReplicationCounter.DIGEST_EQUAL, "equal at the second look");
             }
             return new Step.Ask(mine.compare(peer, theirs));
         }
         if (answer instanceof PeerAnswer.Repaired theirs) {
-            mine.merge(theirs.records());
+            mine.streams().merge(theirs.records());
             return new Step.Ended(ReplicationCounter.DIGEST_REPAIRED, "differed, repaired");
         }
         return Step.Ended.UNANSWERED;
     }
 
     private Step compared(PeerAnswer.Root theirs) {
-        mine.agreeOn(theirs.key());
+        mine.state().agreeOnDigestKey(theirs.key());
         PeerAnswer.Root now = mine.root();
         if (!now.key().equals(theirs.key())) {
             return new Step.Ended(

@@ -1,5 +1,6 @@
 package io.rollcall.replication.distro;
 
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Vouches;
@@ -23,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the pulls of peers that lack writes, in parts. */
-record PullSource(
+/** Answers the pulls of peers that lack writes, in parts. Guarded by the replica's lock. */
+public record PullSource(
         ReplicaState state, SilentHomes silentHomes, Coverage coverage, NodeIdentity identity, Shortfall shortfall) {
     /** Up to this number of missing records, a pull is answered from the streams; above it, bucket by bucket. */
     private static final int FEW = 2_000;
@@ -34,7 +35,12 @@ record PullSource(
 
     private static final int RECORD_OVERHEAD = 120;
 
-    PeerAnswer.Part part(PeerRequest.Pull pull, int bytes) {
+    public PullSource(ReplicaParts parts) {
+        this(parts.state, parts.silentHomes, parts.coverage, parts.identity, parts.shortfall);
+    }
+
+    /** Returns one part, of about {@code bytes} bytes, of the records that a peer lacks. */
+    public PeerAnswer.Part part(PeerRequest.Pull pull, int bytes) {
         boolean whole = pull.whole() || state.table().isBelowFloor(pull.seen());
         boolean first = pull.after() == null;
         if (whole && first) {

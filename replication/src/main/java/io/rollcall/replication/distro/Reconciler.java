@@ -1,5 +1,6 @@
 package io.rollcall.replication.distro;
 
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.record.Bucket;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -27,9 +28,9 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's side of a digest round. It finds the records that differ from a peer's, and decides each by Eureka's
  * rule. A record that is unknown to the peer (404) is sent. A record that is newer there (409) is pulled. A record
- * whose write the peer covers, but that it no longer has, was deleted.
+ * whose write the peer covers, but that it no longer has, was deleted. Guarded by the replica's lock.
  */
-record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, PeerStreams streams) {
+public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, PeerStreams streams) {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
 
     /** When a round has listed this number of records, the remaining buckets wait for the next round. */
@@ -38,8 +39,21 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
     /** Approximate size in bytes of the records in one message; a node that has just started may lack everything. */
     private static final int SENT_AT_ONCE = 2 << 20;
 
+    public Reconciler(ReplicaParts parts) {
+        this(parts.state, parts.coverage, parts.merger, parts.streams);
+    }
+
+    /** Returns the sum over all live records. */
+    public PeerAnswer.Root root() {
+        return new PeerAnswer.Root(state.digest().key(), state.digest().root());
+    }
+
+    public PeerRequest.Buckets buckets() {
+        return new PeerRequest.Buckets(state.digest().key(), state.digest().sums());
+    }
+
     /** Lists the buckets whose sums differ from the peer's; none if the sums were computed with another key. */
-    PeerAnswer.Listing list(PeerRequest.Buckets theirs) {
+    public PeerAnswer.Listing list(PeerRequest.Buckets theirs) {
         state.agreeOnDigestKey(theirs.key());
         List<Integer> buckets = new ArrayList<>();
         List<Listed> records = new ArrayList<>();
@@ -69,7 +83,8 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
                 : state.table().override(name.key());
     }
 
-    PeerRequest.Repair compare(NodeId peer, PeerAnswer.Listing theirs) {
+    /** Decides which side is right for each record that differs, and drops records that were deleted at the peer. */
+    public PeerRequest.Repair compare(NodeId peer, PeerAnswer.Listing theirs) {
         Map<RecordName, Listed> listed = new TreeMap<>();
         theirs.records().forEach(record -> listed.put(record.name(), record));
         List<RegistryRecord> toSend = new ArrayList<>();
@@ -176,7 +191,8 @@ record Reconciler(ReplicaState state, Coverage coverage, RecordMerger merger, Pe
                 other == null ? "nothing" : other);
     }
 
-    PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
+    /** Merges what the peer sent and drops what it has deleted, and returns the records that it requests. */
+    public PeerAnswer.Repaired repair(PeerRequest.Repair theirs) {
         streams.merge(theirs.records());
         for (RecordName name : theirs.absent()) {
             RegistryRecord mine = held(name);

@@ -62,7 +62,7 @@ public final class ReplicaParts {
     public final PeerStreams streams;
     public final TakeoverRules takeovers;
     public final ReplacementClaims claims;
-    final Shortfall shortfall;
+    public final Shortfall shortfall;
     final ClusterStatus cluster;
     final SelfPreservation preservation;
 

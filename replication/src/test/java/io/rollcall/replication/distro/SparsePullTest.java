@@ -32,7 +32,7 @@ class SparsePullTest {
         int parts = 0;
         do {
             PeerAnswer.Part part =
-                    new DistroProtocol(node.replica).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
+                    new PullSource(node.replica.parts()).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
             assertThat(part.next() == null || part.next().isAfter(from(next))).isTrue();
             next = part.next();
             records.addAll(part.records());

@@ -2,7 +2,7 @@ package io.rollcall.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.PullSource;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
@@ -27,7 +27,7 @@ public final class ReadStreams {
     }
 
     private static PeerAnswer.Part read(TestNode node) {
-        return new DistroProtocol(node.replica)
+        return new PullSource(node.replica.parts())
                 .part(new PeerRequest.Pull(Vector.EMPTY, false, null), Integer.MAX_VALUE);
     }
 

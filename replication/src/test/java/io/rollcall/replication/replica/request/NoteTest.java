@@ -8,7 +8,7 @@ import static io.rollcall.replication.InstanceFixtures.up;
 import static io.rollcall.testkit.Instances.registered;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.Reconciler;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -96,7 +96,7 @@ class NoteTest {
         assertThat(record().stamp()).isEqualTo(stamp);
         node.replica.protocol().merge(ReadStreams.all(second));
         second.replica.protocol().merge(ReadStreams.all(node));
-        assertThat(new DistroProtocol(second.replica).root()).isEqualTo(new DistroProtocol(node.replica).root());
+        assertThat(new Reconciler(second.replica.parts()).root()).isEqualTo(new Reconciler(node.replica.parts()).root());
         assertThat(node.replica.noted(key("a"))).isNull();
 
         node.replica.protocol().merge(ReadStreams.all(third));

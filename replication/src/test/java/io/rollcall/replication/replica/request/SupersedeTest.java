@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.Reconciler;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -189,7 +189,7 @@ class SupersedeTest {
         List<RegistryRecord> here = ReadStreams.all(node);
         node.replica.protocol().merge(ReadStreams.all(other));
         other.replica.protocol().merge(here);
-        assertThat(new DistroProtocol(other.replica).root()).isEqualTo(new DistroProtocol(node.replica).root());
+        assertThat(new Reconciler(other.replica.parts()).root()).isEqualTo(new Reconciler(node.replica.parts()).root());
         assertThat(ReadStreams.all(node)).containsExactlyInAnyOrderElementsOf(ReadStreams.all(other));
         assertThat(ReadStreams.all(node)).noneMatch(RegistryRecord::isLive);
     }

@@ -3,7 +3,8 @@ package io.rollcall.replication.replica.state;
 import static io.rollcall.replication.InstanceFixtures.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.PullSource;
+import io.rollcall.replication.distro.Reconciler;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.TestNode;
 import io.rollcall.replication.wire.Cursor;
@@ -16,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class ShortfallTest {
     private final TestNode large = new TestNode("a");
     private final TestNode small = new TestNode("b");
-    private final DistroProtocol atLarge = new DistroProtocol(large.replica);
-    private final DistroProtocol atSmall = new DistroProtocol(small.replica);
+    private final Reconciler atLarge = new Reconciler(large.replica.parts());
+    private final Reconciler atSmall = new Reconciler(small.replica.parts());
 
     ShortfallTest() {
         for (int i = 0; i < 10; i++) {
@@ -38,7 +39,7 @@ class ShortfallTest {
         Vector seen = small.replica.protocol().vector();
         Cursor after = null;
         do {
-            PeerAnswer.Part part = atLarge.part(new PeerRequest.Pull(seen, false, after), 1);
+            PeerAnswer.Part part = new PullSource(large.replica.parts()).part(new PeerRequest.Pull(seen, false, after), 1);
             small.replica
                     .protocol()
                     .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
@@ -56,7 +57,7 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(atSmall.part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
+        assertThat(new PullSource(small.replica.parts()).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
                         .ready())
                 .isFalse();
     }

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.replication.distro.DistroProtocol;
+import io.rollcall.replication.distro.PullSource;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.PeerStreams;
@@ -186,7 +186,8 @@ final class WatchMesh implements AutoCloseable {
         @Nullable Vector start = null;
         boolean whole = false;
         do {
-            PeerAnswer.Part part = new DistroProtocol(asked).part(new PeerRequest.Pull(seen, whole, after), PART_BYTES);
+            PeerRequest.Pull pull = new PeerRequest.Pull(seen, whole, after);
+            PeerAnswer.Part part = asked.parts().lock.call(() -> new PullSource(asked.parts()).part(pull, PART_BYTES));
             whole |= part.whole();
             start = start == null ? part.upTo() : start.least(part.upTo());
             asker.protocol().adopt(part, after == null ? new Cursor(0, null) : after, start, part.next() == null);
