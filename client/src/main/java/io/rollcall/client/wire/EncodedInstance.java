@@ -8,7 +8,6 @@ import io.rollcall.client.model.Vips;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +22,7 @@ public final class EncodedInstance {
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
     /** The platform creates a digest by reflection, which is too slow for each registration. */
-    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(EncodedInstance::sha256);
+    private static final ThreadLocal<MessageDigest> SHA_256 = ThreadLocal.withInitial(Sha256::newDigest);
 
     private final byte[] members;
     private final InstanceStatus status;
@@ -105,14 +104,6 @@ public final class EncodedInstance {
             membersHash = hash;
         }
         return hash;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
     }
 
     /** Returns a copy with another status. The bytes do not contain the status and are shared. */

@@ -1,10 +1,10 @@
 package io.rollcall.replication.record;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.model.InstanceStatus;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -27,7 +27,7 @@ public final class DigestTable implements RecordTable.Observer {
     /** Block size of SHA-256. The key occupies the start of the first block. */
     private static final int BLOCK = 64;
 
-    private final MessageDigest sha;
+    private final MessageDigest sha = Sha256.newDigest();
     private final ByteBuffer fixed = ByteBuffer.allocate(2 * BLOCK);
     private final long[] sums = new long[Bucket.COUNT];
     private DigestKey key;
@@ -35,11 +35,6 @@ public final class DigestTable implements RecordTable.Observer {
 
     public DigestTable(DigestKey key) {
         this.key = key;
-        try {
-            sha = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
     }
 
     @Override

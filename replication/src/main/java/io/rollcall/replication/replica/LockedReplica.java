@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -13,8 +14,6 @@ import io.rollcall.replication.replica.state.LiveInstances;
 import io.rollcall.replication.replica.state.ReplicaState;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -139,12 +138,6 @@ public final class LockedReplica {
     }
 
     private static long hash(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)))
-                    .getLong();
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
+        return ByteBuffer.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8))).getLong();
     }
 }

@@ -1,8 +1,7 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.wire.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -34,7 +33,7 @@ public record GeneratedSecret(String sha256) implements Secret {
 
     /** The hash of a text that {@link #generate} has created. */
     public static GeneratedSecret of(String secret) {
-        return new GeneratedSecret(HexFormat.of().formatHex(digest().digest(secret.getBytes(StandardCharsets.UTF_8))));
+        return new GeneratedSecret(HexFormat.of().formatHex(Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8))));
     }
 
     static GeneratedSecret parse(String hash) {
@@ -43,14 +42,6 @@ public record GeneratedSecret(String sha256) implements Secret {
             throw new IllegalArgumentException("the hash of the secret does not have 64 hexadecimal digits");
         }
         return new GeneratedSecret(lower);
-    }
-
-    static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime has SHA-256", impossible);
-        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.wire.Sha256;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -14,7 +15,7 @@ record HeaderHash(long a, long b, long c, long d) {
 
     /** Reused by all hashes of a thread, because creating a digest takes longer than using it. */
     private static final class Workspace {
-        private final MessageDigest digest = GeneratedSecret.digest();
+        private final MessageDigest digest = Sha256.newDigest();
         private final byte[] hash = new byte[4 * Long.BYTES];
     }
 

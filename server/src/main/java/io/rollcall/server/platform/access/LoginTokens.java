@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -74,7 +75,7 @@ public final class LoginTokens {
     }
 
     private static SecretKeySpec key(byte[] secret) {
-        MessageDigest digest = GeneratedSecret.digest();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(utf8("rollcall login token\n"));
         return new SecretKeySpec(digest.digest(secret), ALGORITHM);
     }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.record.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ final class Proof {
                 .with(path)
                 .with(sender)
                 .with(encoding)
-                .with(digest(body))
+                .with(Sha256.newDigest().digest(body))
                 .end();
     }
 
@@ -75,7 +76,7 @@ final class Proof {
                 .with(number)
                 .with(status)
                 .with(encoding)
-                .with(digest(body))
+                .with(Sha256.newDigest().digest(body))
                 .end();
     }
 
@@ -99,14 +100,6 @@ final class Proof {
 
     private byte[] end() {
         return mac.doFinal();
-    }
-
-    private static byte[] digest(byte[] body) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(body);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
-        }
     }
 
     /** Draws an unpredictable text. */

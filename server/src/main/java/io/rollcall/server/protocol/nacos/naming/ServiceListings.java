@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
+import io.rollcall.client.wire.Sha256;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.wire.Json;
@@ -15,8 +16,6 @@ import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
@@ -91,7 +90,7 @@ public final class ServiceListings {
             return before;
         }
         byte[] fields = fields(query, source);
-        long digest = digest(fields);
+        long digest = ByteBuffer.wrap(Sha256.newDigest().digest(fields)).getLong();
         ServiceListing last = before == null ? null : before.listing();
         ServiceListing listing = last != null && last.digest() == digest
                 ? last
@@ -135,15 +134,6 @@ public final class ServiceListings {
                     .ifPresent(host -> byId.putIfAbsent(host.id(), host));
         }
         return byId.values();
-    }
-
-    private static long digest(byte[] fields) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(fields))
-                    .getLong();
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java runtime has SHA-256", impossible);
-        }
     }
 
     /** Finds an instance by address and cluster, also one that is out of service. */

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import io.rollcall.client.wire.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.function.Consumer;
@@ -27,7 +27,7 @@ public final class BackupReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final BackupLines lines;
-    private final MessageDigest digest = newDigest();
+    private final MessageDigest digest = Sha256.newDigest();
 
     private BackupReader(BackupLines lines) {
         this.lines = lines;
@@ -128,14 +128,6 @@ public final class BackupReader {
             return Json.readObject(line.getBytes(StandardCharsets.UTF_8), BackupEntry::read);
         } catch (MalformedDocumentException | InvalidInstanceException broken) {
             throw new IOException("line " + lines.number() + " is damaged: " + broken.getMessage());
-        }
-    }
-
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.wire.Json;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
@@ -17,7 +18,7 @@ public final class BackupWriter {
 
     /** Writes the file, one entry at a time, and closes the stream. */
     public static void write(StoreCopy copy, Instant savedAt, OutputStream file) throws IOException {
-        try (var out = new DigestOutputStream(new GZIPOutputStream(file, 1 << 16), BackupReader.newDigest())) {
+        try (var out = new DigestOutputStream(new GZIPOutputStream(file, 1 << 16), Sha256.newDigest())) {
             writeLine(out, json -> {
                 json.writeStartObject();
                 json.writeNumberField(BackupReader.FORMAT_FIELD, BackupReader.FORMAT);
