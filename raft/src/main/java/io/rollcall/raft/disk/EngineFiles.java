@@ -5,7 +5,6 @@ import io.rollcall.raft.entry.StoreCopy;
 import io.rollcall.raft.log.DurableFile;
 import io.rollcall.raft.log.VoteFile;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -50,9 +49,7 @@ public final class EngineFiles {
                 .setIndex(index)
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(member.getRaftPeerProto()))
                 .build();
-        try (OutputStream to = Files.newOutputStream(configuration(group))) {
-            configuration.writeTo(to);
-        }
+        Files.write(configuration(group), configuration.toByteArray());
         new VoteFile(group).write(term, member.getId().toString());
     }
 }

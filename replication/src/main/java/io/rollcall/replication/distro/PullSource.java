@@ -1,6 +1,5 @@
 package io.rollcall.replication.distro;
 
-import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Vouches;
@@ -9,6 +8,7 @@ import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.Coverage;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.state.ReplicaState;

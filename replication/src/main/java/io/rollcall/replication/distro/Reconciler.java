@@ -1,12 +1,12 @@
 package io.rollcall.replication.distro;
 
-import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.record.Bucket;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Vector;
+import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.Coverage;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.cluster.RecordMerger;

@@ -50,9 +50,6 @@ final class EurekaSender {
     private final TargetQueue queue;
 
     private TargetQueue.@Nullable Batch inFlight;
-    /** Number of the current batch; identifies duplicate replies. */
-    private long batchNumber;
-
     private long nextPump = Long.MAX_VALUE;
     private long notBefore = Long.MIN_VALUE;
     private boolean stopped;
@@ -136,13 +133,12 @@ final class EurekaSender {
         inFlight = batch;
         server.batches++;
         batch.items().forEach(item -> server.items.merge(item.action(), 1L, Long::sum));
-        long number = ++batchNumber;
-        transport.send(server.address, batch.items(), sent -> loop.execute(() -> answered(number, sent)));
+        transport.send(server.address, batch.items(), sent -> loop.execute(() -> answered(batch, sent)));
     }
 
-    private void answered(long number, EurekaTransport.Sent sent) {
-        TargetQueue.Batch batch = inFlight;
-        if (stopped || batch == null || number != batchNumber) {
+    @SuppressWarnings("ReferenceEquality") // a transport may repeat the reply to an earlier batch with equal items
+    private void answered(TargetQueue.Batch batch, EurekaTransport.Sent sent) {
+        if (stopped || batch != inFlight) {
             return;
         }
         inFlight = null;

@@ -44,11 +44,6 @@ public final class Evictor {
         this.isClientWaiting = isClientWaiting;
     }
 
-    /** Whether {@code going} of {@code vouched} leases are too many to end within a minute. */
-    public static boolean isTooMany(int going, int vouched) {
-        return NamespaceEvictor.isTooMany(going, vouched);
-    }
-
     /** Ends the expired leases, unless there are too many, and returns their instances. */
     public List<InstanceKey> tick(long now, long wallMillis) {
         if (book.size() > MANY

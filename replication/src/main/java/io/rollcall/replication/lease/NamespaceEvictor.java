@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * fleet. When the number falls below the limit again, the remaining overdue leases get the time of one more renewal,
  * because clients reconnect one after another.
  */
-final class NamespaceEvictor {
+public final class NamespaceEvictor {
 
     private static final double SHARE = 0.15;
     private static final int ALWAYS = 5;
@@ -105,7 +105,7 @@ final class NamespaceEvictor {
     }
 
     /** Whether {@code going} of {@code vouched} leases are too many to end within {@code WINDOW}. */
-    static boolean isTooMany(int going, int vouched) {
+    public static boolean isTooMany(int going, int vouched) {
         return going > ALWAYS && going > vouched * SHARE;
     }
 

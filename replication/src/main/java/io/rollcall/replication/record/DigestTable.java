@@ -1,7 +1,7 @@
 package io.rollcall.replication.record;
 
-import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.rollcall.replication.replica;
 
-import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
@@ -138,6 +138,7 @@ public final class LockedReplica {
     }
 
     private static long hash(String text) {
-        return ByteBuffer.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8))).getLong();
+        return ByteBuffer.wrap(Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
     }
 }

@@ -38,7 +38,7 @@ class EvictorTest {
         "151, 1000, true"
     })
     void more_than_five_and_more_than_fifteen_in_a_hundred_are_too_many(int going, int vouched, boolean tooMany) {
-        assertThat(Evictor.isTooMany(going, vouched)).isEqualTo(tooMany);
+        assertThat(NamespaceEvictor.isTooMany(going, vouched)).isEqualTo(tooMany);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Evictor;
+import io.rollcall.replication.lease.HoldLog;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -46,10 +47,6 @@ public final class HeldInstances {
     private final ReplacementClaims claims;
     private long nextRound;
 
-    record Removed(int replaced, int timedOut) {
-        static final Removed NONE = new Removed(0, 0);
-    }
-
     public HeldInstances(ReplicaState state, RecordWriter writer, Evictor evictor, ReplacementClaims claims) {
         this.state = state;
         this.writer = writer;
@@ -63,17 +60,18 @@ public final class HeldInstances {
         writer.remove(state.table().requireInstance(key), TombstoneReason.EVICT);
     }
 
-    Removed tick() {
+    void tick(HoldLog holdLog) {
         long now = state.now();
         if (now < nextRound) {
-            return Removed.NONE;
+            return;
         }
-        Removed removed = evictor.protection().active() ? round(now) : Removed.NONE;
+        if (evictor.protection().active()) {
+            round(now, holdLog);
+        }
         claims.endRound();
-        return removed;
     }
 
-    private Removed round(long now) {
+    private void round(long now, HoldLog holdLog) {
         nextRound =
                 now + PAUSE_PER_INSTANCE.toNanos() * state.live().allListed().size();
         TreeMap<String, List<Lease>> held = evictor.held().stream()
@@ -94,7 +92,7 @@ public final class HeldInstances {
         if (replaced + timedOut > 0) {
             evictor.heldEnded(now, withTimedOut);
         }
-        return new Removed(replaced, timedOut);
+        holdLog.removed(replaced, timedOut, 0);
     }
 
     /** Returns the instances of these applications that are listed as UP, except those that have expired here. */

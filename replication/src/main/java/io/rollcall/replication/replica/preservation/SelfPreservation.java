@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Evictor;
 import io.rollcall.replication.lease.HoldLog;
+import io.rollcall.replication.lease.NamespaceEvictor;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -83,8 +84,7 @@ public final class SelfPreservation {
         if (!active && evictor.protection().active()) {
             state.count(ReplicationCounter.SELF_PRESERVATION);
         }
-        HeldInstances.Removed removed = held.tick();
-        holdLog.removed(removed.replaced(), removed.timedOut(), 0);
+        held.tick(holdLog);
     }
 
     public void release(Namespace namespace) {
@@ -149,7 +149,7 @@ public final class SelfPreservation {
         int all = hidden.size() + removed.size();
         if (state.settings().selfPreservation()
                 && !released.contains(home)
-                && Evictor.isTooMany(all, Math.max(vouchedFor.getOrDefault(home, 0), all))) {
+                && NamespaceEvictor.isTooMany(all, Math.max(vouchedFor.getOrDefault(home, 0), all))) {
             preserved.add(home);
             state.count(ReplicationCounter.ORPHANS_PRESERVED);
             return;

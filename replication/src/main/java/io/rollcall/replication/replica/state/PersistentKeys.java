@@ -8,31 +8,22 @@ import io.rollcall.client.model.InstanceKey;
  * store calls {@code Replica.supersede}.
  */
 public interface PersistentKeys {
-    PersistentKeys NONE = new PersistentKeys() {
-        @Override
-        public boolean isPersistent(InstanceKey key) {
-            return false;
-        }
-
-        @Override
-        public void noteChanged(InstanceKey key) {}
-
-        @Override
-        public void duplicateHidden(InstanceKey key) {}
-    };
+    PersistentKeys NONE = new PersistentKeys() {};
 
     /** Called on any thread, also under the replica's lock, so it must return quickly. */
-    boolean isPersistent(InstanceKey key);
+    default boolean isPersistent(InstanceKey key) {
+        return false;
+    }
 
     /**
      * Called when the note of a key was set, changed or removed, here or by a peer, if the key is persistent or has no
      * live instance here. Called under the replica's lock: it must return quickly, and may call {@code Replica.noted}.
      */
-    void noteChanged(InstanceKey key);
+    default void noteChanged(InstanceKey key) {}
 
     /**
      * Called under the replica's lock when a live instance arrives for a persistent key and is hidden at once, so that
      * no change is reported. It must only pass the key on.
      */
-    void duplicateHidden(InstanceKey key);
+    default void duplicateHidden(InstanceKey key) {}
 }

@@ -96,7 +96,8 @@ class NoteTest {
         assertThat(record().stamp()).isEqualTo(stamp);
         node.replica.protocol().merge(ReadStreams.all(second));
         second.replica.protocol().merge(ReadStreams.all(node));
-        assertThat(new Reconciler(second.replica.parts()).root()).isEqualTo(new Reconciler(node.replica.parts()).root());
+        assertThat(new Reconciler(second.replica.parts()).root())
+                .isEqualTo(new Reconciler(node.replica.parts()).root());
         assertThat(node.replica.noted(key("a"))).isNull();
 
         node.replica.protocol().merge(ReadStreams.all(third));

@@ -39,7 +39,8 @@ class ShortfallTest {
         Vector seen = small.replica.protocol().vector();
         Cursor after = null;
         do {
-            PeerAnswer.Part part = new PullSource(large.replica.parts()).part(new PeerRequest.Pull(seen, false, after), 1);
+            PeerAnswer.Part part =
+                    new PullSource(large.replica.parts()).part(new PeerRequest.Pull(seen, false, after), 1);
             small.replica
                     .protocol()
                     .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
@@ -57,7 +58,8 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(new PullSource(small.replica.parts()).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
+        assertThat(new PullSource(small.replica.parts())
+                        .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
                         .ready())
                 .isFalse();
     }

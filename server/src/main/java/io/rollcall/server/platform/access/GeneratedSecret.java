@@ -33,7 +33,8 @@ public record GeneratedSecret(String sha256) implements Secret {
 
     /** The hash of a text that {@link #generate} has created. */
     public static GeneratedSecret of(String secret) {
-        return new GeneratedSecret(HexFormat.of().formatHex(Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8))));
+        return new GeneratedSecret(
+                HexFormat.of().formatHex(Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8))));
     }
 
     static GeneratedSecret parse(String hash) {

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import io.rollcall.client.wire.Sha256;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.mapping.Fields;

@@ -1,11 +1,11 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import io.rollcall.client.wire.Sha256;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
+import io.rollcall.client.wire.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

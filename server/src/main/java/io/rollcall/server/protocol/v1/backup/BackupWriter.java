@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import io.rollcall.client.wire.Sha256;
 import io.rollcall.client.wire.Json;
+import io.rollcall.client.wire.Sha256;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.StoreCopy;
 import java.io.IOException;
