@@ -3,7 +3,6 @@ package io.rollcall.server.node;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.Environment;
-import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
@@ -73,11 +72,6 @@ public final class Node implements NodeContext, AutoCloseable {
     private final HttpServer server;
     private final AtomicBoolean closed = new AtomicBoolean();
     private long ticks;
-
-    /** Creates a node with all features in the environment of this process. */
-    public Node(Config config) {
-        this(config, new SystemEnvironment(), Features.ALL);
-    }
 
     /**
      * Creates a node that does not listen yet. It opens the features that are on; one of them must have the peers.

@@ -2,10 +2,6 @@ package io.rollcall.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
@@ -16,21 +12,21 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /** What a node logs about self-preservation and about leases that it cuts. */
 @Isolated
 class LeaseLogTest {
-    private final Logger logger = (Logger) LoggerFactory.getLogger("io.rollcall.replication.lease");
-    private final ListAppender<ILoggingEvent> written = new ListAppender<>();
+    @AutoClose
+    private final CapturedLog log = new CapturedLog("io.rollcall.replication.lease");
+
     private final ManualLoop time = new ManualLoop();
     private final Replica replica = new Replica(
             new NodeId("a", 1),
@@ -39,19 +35,6 @@ class LeaseLogTest {
             time::nanos,
             new DigestKey(1, 2),
             change -> {});
-
-    @BeforeEach
-    void listen() {
-        written.start();
-        logger.addAppender(written);
-        logger.setLevel(Level.INFO);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(written);
-        logger.setLevel(null);
-    }
 
     private void register(String app, int count, int leaseSeconds) {
         for (int i = 0; i < count; i++) {
@@ -69,10 +52,9 @@ class LeaseLogTest {
     }
 
     private List<String> newLines() {
-        List<String> lines = written.list.stream()
-                .map(event -> event.getLevel() + " " + event.getFormattedMessage())
-                .toList();
-        written.list.clear();
+        List<String> lines =
+                log.lines().stream().filter(line -> !line.startsWith("DEBUG")).toList();
+        log.lines().clear();
         return lines;
     }
 

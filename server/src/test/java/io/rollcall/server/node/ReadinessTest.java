@@ -5,12 +5,10 @@ import static com.github.tomakehurst.wiremock.client.WireMock.anyUrl;
 import static com.github.tomakehurst.wiremock.client.WireMock.serviceUnavailable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.TlsMock;
@@ -19,12 +17,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** A node whose only peer and only Eureka server are busy. */
 class ReadinessTest {
@@ -77,20 +73,12 @@ class ReadinessTest {
 
     @Test
     void the_log_says_when_the_node_is_ready() {
-        Logger log = (Logger) LoggerFactory.getLogger(Readiness.class);
-        ListAppender<ILoggingEvent> logged = new ListAppender<>();
-        logged.list = new CopyOnWriteArrayList<>();
-        logged.start();
-        log.addAppender(logged);
-        try (LocalNode node = new LocalNode()) {
+        try (CapturedLog log = new CapturedLog(Readiness.class.getName());
+                LocalNode node = new LocalNode()) {
             node.node.logForOperator();
             node.pass(Duration.ofSeconds(3));
-            assertThat(logged.list)
-                    .extracting(ILoggingEvent::getFormattedMessage)
-                    .containsExactly("this node is ready for clients");
+            assertThat(log.lines()).containsExactly("INFO this node is ready for clients");
             node.get("/health/ready").expect(200);
-        } finally {
-            log.detachAppender(logged);
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.rollcall.server.cli.serve;
 
 import ch.qos.logback.classic.Level;
+import io.rollcall.server.node.Features;
 import io.rollcall.server.node.Node;
+import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.config.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +25,8 @@ public final class EmbeddedNode implements IntSupplier {
         java.util.logging.Level before = libraries.getLevel();
         libraries.setLevel(java.util.logging.Level.SEVERE);
         try {
-            Node node = new Node(Config.of(Map.of("bind", "127.0.0.1", "port", "0")));
+            Node node = new Node(
+                    Config.of(Map.of("bind", "127.0.0.1", "port", "0")), new SystemEnvironment(), Features.ALL);
             node.start();
             return node.port();
         } catch (IOException failed) {

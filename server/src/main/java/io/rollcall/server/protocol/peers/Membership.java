@@ -278,7 +278,10 @@ final class Membership implements Feature.Part, Peers {
         return missing;
     }
 
-    private void finish() {
+    /** Closes once the reachable peers have received every acknowledged write, or after the grace period. */
+    @Override
+    public void close() {
+        discovery.stop();
         Duration patience = config.get(Keys.SHUTDOWN_GRACE);
         try {
             CompletableFuture<Integer> ended = new CompletableFuture<>();
@@ -293,12 +296,5 @@ final class Membership implements Feature.Part, Peers {
             log.warn(
                     "peers did not confirm the last writes of this node within {} s; {}", patience.toSeconds(), REPAIR);
         }
-    }
-
-    /** Closes once the reachable peers have received every acknowledged write, or after the grace period. */
-    @Override
-    public void close() {
-        discovery.stop();
-        finish();
     }
 }

@@ -7,12 +7,12 @@ import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,10 +51,8 @@ class BusyNodeTest {
 
     /** Occupies all workers of one kind and fills their queue. */
     private List<CompletableFuture<HttpAnswer>> occupy(String method, String path, String body) {
-        List<CompletableFuture<HttpAnswer>> asked = new ArrayList<>();
-        for (int i = 0; i < ASKED; i++) {
-            asked.add(ask(method, path, body));
-        }
+        List<CompletableFuture<HttpAnswer>> asked =
+                Stream.generate(() -> ask(method, path, body)).limit(ASKED).toList();
         Eventually.until(() -> answered(asked) == ASKED - WORKERS - QUEUE);
         return asked;
     }

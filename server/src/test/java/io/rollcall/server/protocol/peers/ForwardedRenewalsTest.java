@@ -58,6 +58,7 @@ class ForwardedRenewalsTest {
         before = nodes.counters();
         failuresBefore = nodes.failures(PeerRequest.Kind.FORWARD);
         id = "shop-" + ++tests + "x";
+        nodes.registerAtOdd(id);
     }
 
     private long counted(String name) {
@@ -93,8 +94,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void a_renewal_is_forwarded_and_the_home_stays() {
-        nodes.registerAtOdd(id);
-
         nodes.renewAtNode(id);
 
         nodes.time.passUntil(() -> counted("forward.renewed") == 1);
@@ -108,7 +107,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void at_404_the_instance_is_registered_again_here() {
-        nodes.registerAtOdd(id);
         answers(new Result.NotFound());
 
         nodes.renewAtNode(id);
@@ -120,7 +118,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void at_409_with_a_newer_copy_that_copy_is_pulled_back_complete() {
-        nodes.registerAtOdd(id);
         nodes.muteOdd();
         nodes.odd.register(OddCluster.instance(id, DIRTY + 1_000, "second"), RequestOrigin.CLIENT);
         // The home answers this if its push to n was lost.
@@ -137,7 +134,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void at_409_with_an_older_copy_the_local_copy_stays() {
-        nodes.registerAtOdd(id);
         InstanceRecord old = nodes.oddRecord(id);
         nodes.odd.register(OddCluster.instance(id, DIRTY + 1_000, "second"), RequestOrigin.CLIENT);
         nodes.awaitSaid(nodes.node, id, "second");
@@ -151,7 +147,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void at_409_with_an_equal_copy_the_local_copy_stays() {
-        nodes.registerAtOdd(id);
         answers(new Result.Conflict(nodes.oddRecord(id)));
 
         nodes.renewAtNode(id);
@@ -162,7 +157,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void at_409_with_another_instance_both_instances_end_correct() {
-        nodes.registerAtOdd(id);
         EncodedInstance said = EncodedInstance.of(
                 OddCluster.instance(id + "-stray", DIRTY, "stray").instance());
         NodeId before = nodes.odd.self();
@@ -185,7 +179,6 @@ class ForwardedRenewalsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
     void results_that_do_not_match_the_number_of_renewals_are_ignored(int results) {
-        nodes.registerAtOdd(id);
         nodes.registerAtOdd(id + "-too");
         answers(Collections.nCopies(results, (Result) new Result.Renewed()).toArray(Result[]::new));
 
@@ -204,7 +197,6 @@ class ForwardedRenewalsTest {
 
     @Test
     void an_answer_of_another_kind_counts_as_no_answer() {
-        nodes.registerAtOdd(id);
         answers(aResponse().withBody(nodes.encoded(new PeerAnswer.Taken(List.of()))));
 
         nodes.renewAtNode(id);
@@ -217,7 +209,6 @@ class ForwardedRenewalsTest {
     @ParameterizedTest
     @EnumSource(Misbehaviour.class)
     void the_receiving_node_takes_the_instance_over_if_the_home_cannot_answer(Misbehaviour misbehaviour) {
-        nodes.registerAtOdd(id);
         nodes.misbehave(FORWARD, misbehaviour);
 
         nodes.renewAtNode(id);

@@ -32,39 +32,30 @@ class MarkedSecretTest {
         return new Receiver(secret, Map.of(), (kind, message) -> message);
     }
 
-    private static void assertAnswered(ClusterSecret from, Receiver to) {
-        try (Sender sender = new Sender(from)) {
+    /** Checks that all messages are answered, and returns the number of hellos that were refused before. */
+    private static long refusedHellos(ClusterSecret from, ClusterSecret to) {
+        try (Receiver receiver = receiver(to);
+                Sender sender = new Sender(from)) {
             for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
-                assertThat(sender.send(Sender.at(to.port()), kind, "hi")).isInstanceOf(PeerReply.Answered.class);
+                assertThat(sender.send(Sender.at(receiver.port()), kind, "hi")).isInstanceOf(PeerReply.Answered.class);
             }
+            return receiver.refused(PeerRefusal.SECRET);
         }
     }
 
     @Test
     void the_marked_secret_is_tried_after_the_clean_one_was_refused() throws IOException {
-        try (Receiver earlier = receiver(EARLIER)) {
-            assertAnswered(marked(), earlier);
-
-            assertThat(earlier.refused(PeerRefusal.SECRET)).isEqualTo(1);
-        }
+        assertThat(refusedHellos(marked(), EARLIER)).isEqualTo(1);
     }
 
     @Test
     void a_signature_with_the_marked_secret_is_accepted() throws IOException {
-        try (Receiver receiver = receiver(marked())) {
-            assertAnswered(EARLIER, receiver);
-
-            assertThat(receiver.refused(PeerRefusal.SECRET)).isZero();
-        }
+        assertThat(refusedHellos(EARLIER, marked())).isZero();
     }
 
     @Test
     void a_node_that_accepts_the_clean_secret_never_sees_the_marked_one() throws IOException {
-        try (Receiver clean = receiver(ClusterSecret.of(SECRET))) {
-            assertAnswered(marked(), clean);
-
-            assertThat(clean.refused(PeerRefusal.SECRET)).isZero();
-        }
+        assertThat(refusedHellos(marked(), ClusterSecret.of(SECRET))).isZero();
     }
 
     @Test

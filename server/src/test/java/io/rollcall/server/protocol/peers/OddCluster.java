@@ -24,11 +24,10 @@ import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.TlsMock;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -61,9 +60,9 @@ public final class OddCluster implements AutoCloseable {
     public final LocalNode healthy;
 
     /** @param sending wraps the odd node's transport */
-    public OddCluster(Path folder, UnaryOperator<PeerTransport> sending) throws IOException {
-        Path secretFile = Files.writeString(folder.resolve("secret"), Sender.SECRET + "\n");
-        ClusterSecret secret = ClusterSecret.of(Sender.SECRET);
+    public OddCluster(Path folder, UnaryOperator<PeerTransport> sending) {
+        Path secretFile = RollcallProcess.secretFile(folder);
+        ClusterSecret secret = ClusterSecret.read(secretFile);
         odd = new Replica(
                 new NodeId("odd", time.millis()),
                 ReplicaSettings.DEFAULT,
@@ -172,15 +171,13 @@ public final class OddCluster implements AutoCloseable {
     }
 
     /** Registers an instance at the odd node, which becomes its home, and waits until node n has it. */
-    public InstanceKey registerAtOdd(String id) {
+    public void registerAtOdd(String id) {
         odd.register(instance(id, DIRTY, "first"), RequestOrigin.CLIENT);
         awaitSaid(node, id, "first");
-        return key(id);
     }
 
-    public InstanceKey registerAtNode(String id, long dirty, String said) {
+    public void registerAtNode(String id, long dirty, String said) {
         node.register(instance(id, dirty, said));
-        return key(id);
     }
 
     public void renewAtNode(String id) {

@@ -266,14 +266,12 @@ class PeerGateTest {
 
         assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 200, "", said)))
                 .isTrue();
-        assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 8, 200, "", said)))
-                .isFalse();
-        assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 500, "", said)))
-                .isFalse();
-        assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 200, "gzip", said)))
-                .isFalse();
-        assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 200, "", BODY)))
-                .isFalse();
+        assertThat(List.of(
+                        Proof.answer(session.key, session.challenge, 8, 200, "", said),
+                        Proof.answer(session.key, session.challenge, 7, 500, "", said),
+                        Proof.answer(session.key, session.challenge, 7, 200, "gzip", said),
+                        Proof.answer(session.key, session.challenge, 7, 200, "", BODY)))
+                .noneMatch(other -> Proof.matches(code, other));
         assertThat(Proof.matches(code, Proof.request(session.key, session.challenge, 7, BATCH, B, "", said)))
                 .as("a request is no answer")
                 .isFalse();

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -108,10 +109,12 @@ class NetworkDialerTest {
         }
     }
 
-    @Test
-    void an_expected_status_is_healthy() {
-        answers(aResponse().withStatus(204));
-        assertThat(dial()).isEqualTo(CheckResult.good("answers 204"));
+    @ParameterizedTest
+    @CsvSource({"204, 200-299", "503, '200,503'"})
+    void an_expected_status_is_healthy(int status, String expected) {
+        answers(aResponse().withStatus(status));
+
+        assertThat(dial(Map.of(), expected)).isEqualTo(CheckResult.good("answers " + status));
     }
 
     @Test
@@ -134,13 +137,6 @@ class NetworkDialerTest {
         answers(aResponse().withStatus(status));
 
         assertBad(dial(), "it answers " + status + ", expected 200-299");
-    }
-
-    @Test
-    void an_error_status_is_healthy_if_it_is_expected() {
-        answers(aResponse().withStatus(503));
-
-        assertThat(dial(Map.of(), "200,503")).isEqualTo(CheckResult.good("answers 503"));
     }
 
     @ParameterizedTest

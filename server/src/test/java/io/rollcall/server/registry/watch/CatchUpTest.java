@@ -21,8 +21,7 @@ class CatchUpTest {
 
     /** Registers {@link #MISSED} instances and returns a token from before. */
     private WatchToken tokenBeforeChanges() {
-        ScriptedConnection before = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection before = rig.settledStream();
         rig.json = shown -> {
             rendered++;
             return WatchRig.utf8("{\"id\":\"" + shown.key().id() + "\",\"padding\":\"" + "x".repeat(1_000) + "\"}");

@@ -40,8 +40,7 @@ class WatchHubTest {
     void a_delivery_lasts_from_the_change_until_the_connection_accepts_it() {
         rig.register("SHOP", "shop-1");
         rig.stream(WatchFilter.ALL, null);
-        ScriptedConnection slow = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection slow = rig.settledStream();
         assertThat(rig.hub.deliveries().count()).as("without a change").isZero();
 
         slow.accept(0);
@@ -102,8 +101,7 @@ class WatchHubTest {
 
     @Test
     void a_waiting_long_poll_is_sent_blanks_to_detect_a_closed_connection() throws Exception {
-        ScriptedConnection stream = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection stream = rig.settledStream();
         ScriptedConnection poll = rig.poll(stream.token(), Duration.ofSeconds(60));
 
         rig.pass(Duration.ofSeconds(15));
@@ -117,8 +115,7 @@ class WatchHubTest {
 
     @Test
     void an_answered_long_poll_counts_as_a_poller() throws Exception {
-        ScriptedConnection stream = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection stream = rig.settledStream();
         rig.poll(stream.token(), Duration.ofSeconds(60));
         rig.settle();
         rig.register("SHOP", "shop-1");
@@ -132,8 +129,7 @@ class WatchHubTest {
 
     @Test
     void a_long_poll_on_a_stopping_node_gets_its_own_token_back() throws Exception {
-        ScriptedConnection stream = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection stream = rig.settledStream();
         WatchToken before = stream.token();
         rig.register("SHOP", "shop-1");
         rig.settle();
@@ -154,8 +150,7 @@ class WatchHubTest {
 
     @Test
     void delivery_to_a_slow_watcher_is_checked_less_and_less_often() {
-        ScriptedConnection slow = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection slow = rig.settledStream();
         slow.drained = false;
 
         CompletableFuture<Audience.Delivery> delivery = rig.hub.whenDelivered(Namespace.PUBLIC, Duration.ofSeconds(10));
@@ -176,8 +171,7 @@ class WatchHubTest {
             rig.replica.register(Instances.registered(large), RequestOrigin.CLIENT);
         }
 
-        ScriptedConnection watcher = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection watcher = rig.settledStream();
 
         assertThat(watcher.text().length()).isGreaterThan(2_000_000);
         assertThat(watcher.written.stream().map(String::length)).allMatch(length -> length < 600_000);
@@ -185,8 +179,7 @@ class WatchHubTest {
 
     @Test
     void a_watcher_waits_for_room_in_the_heap_budget_and_misses_nothing() {
-        ScriptedConnection watcher = rig.stream(WatchFilter.ALL, null);
-        rig.settle();
+        ScriptedConnection watcher = rig.settledStream();
         watcher.hasRoom = false;
         rig.register("SHOP", "while-full");
         rig.pass(Duration.ofMinutes(1));

@@ -59,6 +59,13 @@ final class WatchRig {
         return watch(filter, since, null);
     }
 
+    /** Returns a stream of all instances that has received its first list. */
+    ScriptedConnection settledStream() {
+        ScriptedConnection stream = stream(WatchFilter.ALL, null);
+        settle();
+        return stream;
+    }
+
     ScriptedConnection poll(@Nullable WatchToken since, Duration wait) {
         return watch(WatchFilter.ALL, since, wait);
     }

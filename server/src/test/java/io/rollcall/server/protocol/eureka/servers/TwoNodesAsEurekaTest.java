@@ -59,6 +59,8 @@ class TwoNodesAsEurekaTest {
         assertThat(isOnlyThroughEureka(other, "first")).isFalse();
         assertThat(one.has("first") && other.has("first")).isTrue();
         assertThat(one.renew("first")).isEqualTo(200);
+        time.pass(Duration.ofSeconds(1));
+        assertThat(one.has("first") && other.has("first")).isTrue();
     }
 
     @Test
