@@ -195,8 +195,9 @@ class WatchAcrossNodesTest {
         }
     }
 
+    /** Seed 4 has that case three times, however fast the watchers read. */
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, SEEDS);
+        return LongStream.range(3, 3 + SEEDS);
     }
 
     /** Random operations, broken links, restarts and clock changes, with watchers that reconnect to any node. */
@@ -317,6 +318,8 @@ class WatchAcrossNodesTest {
         private void fallSilent() {
             mesh.pass(Duration.ofSeconds(21 + random.nextInt(10)));
             for (Walker walker : walkers) {
+                // The token names the silent home only once the watcher has all changes.
+                walker.check();
                 walker.move();
                 if (walker.away) {
                     walker.move();
