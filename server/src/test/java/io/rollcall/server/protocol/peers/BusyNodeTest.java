@@ -58,17 +58,12 @@ class BusyNodeTest {
     }
 
     private static void assertEnded(List<CompletableFuture<HttpAnswer>> asked, int status) {
-        int refused = 0;
-        for (CompletableFuture<HttpAnswer> each : asked) {
-            HttpAnswer answer = each.join();
-            if (answer.status() == 503) {
-                refused++;
-                assertThat(answer.header("Retry-After")).isEqualTo("1");
-            } else {
-                assertThat(answer.status()).as(answer.text()).isEqualTo(status);
-            }
-        }
-        assertThat(refused).isEqualTo(ASKED - WORKERS - QUEUE);
+        List<HttpAnswer> answers = asked.stream().map(CompletableFuture::join).toList();
+        assertThat(answers).filteredOn(answer -> answer.status() == status).hasSize(WORKERS + QUEUE);
+        assertThat(answers)
+                .filteredOn(answer -> answer.status() == 503)
+                .hasSize(ASKED - WORKERS - QUEUE)
+                .allMatch(answer -> answer.header("Retry-After").equals("1"));
     }
 
     @Test
