@@ -44,7 +44,8 @@ class HelpCommandTest {
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 80);
         Features.KEYS.all().forEach(key -> assertThat(help.out())
                 .containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
-        assertThat(help.out()).contains(lines("--port", "    Port to listen on; 0 picks a free one and prints it."));
+        assertThat(help.out().lines())
+                .containsSequence("--port", "    Port to listen on; 0 picks a free one and prints it.");
     }
 
     @Test
@@ -54,9 +55,5 @@ class HelpCommandTest {
         assertThat(help.out()).contains("--port", "--config", "rollcall help settings");
         assertThat(CommandRun.of("help", "serve")).isEqualTo(help);
         assertThat(CommandRun.of("help", "raft", "add").out()).contains("MEMBER");
-    }
-
-    private static String lines(String... lines) {
-        return String.join(System.lineSeparator(), lines);
     }
 }

@@ -11,7 +11,6 @@ import io.rollcall.testkit.InstanceBody;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,7 @@ class HistoryTest {
 
     private static List<String> events(LocalNode node, String... headers) {
         JsonNode events = node.get(PATH, headers).expect(200).json().path("events");
-        return StreamSupport.stream(events.spliterator(), false)
+        return events.valueStream()
                 .map(event -> event.path("event").asText() + ": "
                         + event.path("says").asText() + "; " + event.path("by").asText())
                 .toList();

@@ -106,10 +106,8 @@ class PageTest {
             delimiter = '|',
             value = {"gzip|true", "br, GZIP;q=0.5|true", "gzip;q=0|false", "identity|false"})
     void a_file_is_compressed_if_the_caller_accepts_that(String accepted, boolean isCompressed) {
-        assertThat("gzip"
-                        .equals(node.get("/page.css", "Accept-Encoding", accepted)
-                                .header("Content-Encoding")))
-                .isEqualTo(isCompressed);
+        String encoding = node.get("/page.css", "Accept-Encoding", accepted).header("Content-Encoding");
+        assertThat("gzip".equals(encoding)).isEqualTo(isCompressed);
     }
 
     @ParameterizedTest
