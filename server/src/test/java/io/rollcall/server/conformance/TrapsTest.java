@@ -187,7 +187,7 @@ class TrapsTest {
         register("i1", "UP", DIRTY);
         expect(200, heartbeat("i1", DIRTY));
         long renewal = Long.parseLong(instance("i1").branch("leaseInfo").text("lastRenewalTimestamp"));
-        boolean future = renewal > System.currentTimeMillis() + 10_000;
+        boolean future = renewal > ServerUnderTest.millis() + 10_000;
         assertThat(future).isEqualTo(!ServerUnderTest.deviates());
     }
 
@@ -275,20 +275,20 @@ class TrapsTest {
     @Test
     void trap_20_a_registration_without_timestamp_gets_the_time_of_the_server() {
         InstanceBody timeless = body("i1", "UP", DIRTY).without("lastDirtyTimestamp");
-        long before = System.currentTimeMillis();
+        long before = ServerUnderTest.millis();
         expect(204, post(timeless));
         assertThat(Long.parseLong(instance("i1").text("lastDirtyTimestamp")))
-                .isBetween(before - 2_000, System.currentTimeMillis() + 2_000);
+                .isBetween(before - 2_000, ServerUnderTest.millis() + 2_000);
     }
 
     @Test
     void trap_20_a_timestamp_from_the_future_is_kept_but_does_not_block_later_registrations() {
-        long future = System.currentTimeMillis() + 3_600_000;
+        long future = ServerUnderTest.millis() + 3_600_000;
         register("i1", "UP", future);
         assertThat(instance("i1").text("lastDirtyTimestamp")).isEqualTo(String.valueOf(future));
         expect(200, heartbeat("i1", future));
         // The client's clock was corrected. One second ahead makes the timestamp newer than any earlier one.
-        InstanceBody corrected = body("i1", "UP", System.currentTimeMillis() + 1_000);
+        InstanceBody corrected = body("i1", "UP", ServerUnderTest.millis() + 1_000);
         expect(204, post(corrected.with("hostName", "moved-host")));
         assertThat(instance("i1").text("hostName")).isEqualTo(ServerUnderTest.deviates() ? "moved-host" : "i1.example");
     }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -22,6 +24,7 @@ public final class XmlTree {
     private static final XMLInputFactory FACTORY = XMLInputFactory.newFactory();
     private static final Set<String> LISTS = Set.of("applications/application", "application/instance");
     private static final Set<String> OBJECTS = Set.of("applications", "application", "instance", "metadata");
+    private static final Pattern ESCAPE = Pattern.compile("__|_-|_[.](.{4})");
 
     private XmlTree() {}
 
@@ -87,21 +90,10 @@ public final class XmlTree {
         if (element.equals("versions__delta") || element.equals("apps__hashcode")) {
             return element;
         }
-        StringBuilder name = new StringBuilder();
-        for (int i = 0; i < element.length(); i++) {
-            if (element.startsWith("__", i)) {
-                name.append('_');
-                i++;
-            } else if (element.startsWith("_-", i)) {
-                name.append('$');
-                i++;
-            } else if (element.startsWith("_.", i)) {
-                name.append((char) Integer.parseInt(element.substring(i + 2, i + 6), 16));
-                i += 5;
-            } else {
-                name.append(element.charAt(i));
-            }
-        }
-        return name.toString();
+        return ESCAPE.matcher(element).replaceAll(escape -> switch (escape.group()) {
+            case "__" -> "_";
+            case "_-" -> "\\$";
+            default -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 16)));
+        });
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Batches that the node must reject completely, and items that fail without affecting the rest of their batch. */
 final class BadBatches {
     private static final int MOST = 8 << 20;
+    private static final String CANCEL = BadRequest.item("Cancel", "");
 
     private BadBatches() {}
 
@@ -50,16 +51,9 @@ final class BadBatches {
                 BadRequest.item("Register", ",\"instanceInfo\":{\"port\":8080}"),
                 BadRequest.item("Register", ",\"instanceInfo\":{\"x\":" + "[".repeat(40) + "]".repeat(40) + "}"),
                 BadRequest.item("Cancel", ",\"status\":\"a\u0001\""))) {
-            addBatch(
-                    rows,
-                    "Cancel, then " + bad,
-                    "{\"replicationList\":[" + BadRequest.item("Cancel", "") + "," + bad + "]}");
+            addBatch(rows, "Cancel, then " + bad, BadRequest.batchOf(CANCEL + "," + bad));
         }
-        addBatch(
-                rows,
-                "10,001 items",
-                "{\"replicationList\":[" + (BadRequest.item("Cancel", "") + ",").repeat(10_000)
-                        + BadRequest.item("Cancel", "") + "]}");
+        addBatch(rows, "10,001 items", BadRequest.batchOf((CANCEL + ",").repeat(10_000) + CANCEL));
         addSizes(rows);
         return rows.stream();
     }
@@ -74,14 +68,9 @@ final class BadBatches {
         RawRequest post = BadRequest.batch("application/json");
         rows.add(413, "batch of 8 MiB and a byte", post.body(large));
         rows.add(413, "chunked batch of 8 MiB and a byte", post.chunked(large));
-        rows.add(
-                413,
-                "gzip batch that expands to 8 MiB and a byte",
-                post.header("Content-Encoding", "gzip").body(Gzip.pack(large)));
-        rows.add(
-                400,
-                "batch of broken gzip",
-                post.header("Content-Encoding", "gzip").body(RawRequest.utf8("{}")));
+        RawRequest gzip = post.header("Content-Encoding", "gzip");
+        rows.add(413, "gzip batch that expands to 8 MiB and a byte", gzip.body(Gzip.pack(large)));
+        rows.add(400, "batch of broken gzip", gzip.body("{}"));
         byte[] empty = RawRequest.utf8("{\"replicationList\":[]}");
         for (String type : List.of("text/plain", "application/xml", "application/json; charset=utf-16")) {
             rows.add(415, "batch as " + type, BadRequest.batch(type).body(empty));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 final class BadBodies {
     private static final InstanceBody KEPT = InstanceBody.up("KEPT", "kept-1");
     private static final String GOOD = KEPT.json();
+    private static final RawRequest JSON = BadRequest.post("application/json");
     private static final int MIB = 1 << 20;
 
     private BadBodies() {}
@@ -65,14 +66,9 @@ final class BadBodies {
         json(rows, "NaN", field("countryId", "NaN"));
         json(rows, "a raw control character", field("sid", "\"a\u0001b\""));
         json(rows, "a bad escape", field("sid", "\"\\x41\""));
-        json(
-                rows,
-                "the application of another path",
-                InstanceBody.up("OTHER", "kept-1").json());
-        json(
-                rows,
-                "an application name that only starts like that of the path",
-                InstanceBody.up("KEPT2", "kept-1").json());
+        for (String app : List.of("OTHER", "KEPT2")) {
+            json(rows, app + " at the path of KEPT", field("app", "\"" + app + "\""));
+        }
     }
 
     private static String deep(int levels) {
@@ -230,6 +226,9 @@ final class BadBodies {
                 "an overlong slash", new byte[] {(byte) 0xc0, (byte) 0xaf},
                 "an encoded surrogate", new byte[] {(byte) 0xed, (byte) 0xa0, (byte) 0x80},
                 "beyond Unicode", new byte[] {(byte) 0xf4, (byte) 0x90, (byte) 0x80, (byte) 0x80});
+        RawRequest xml = BadRequest.post("application/xml");
+        RawRequest batch = BadRequest.batch("application/json");
+        String cancel = "{\"replicationList\":[{\"action\":\"Cancel\",\"appName\":\"A\",\"id\":\"@@\"}]}";
         broken.forEach((name, bytes) -> {
             // Puts the bytes into a value, an id, an unknown field, and a field name.
             for (String json : List.of(
@@ -237,28 +236,13 @@ final class BadBodies {
                     KEPT.with("instanceId", "@@").json(),
                     field("nobody", "\"@@\""),
                     field("@@", "1"))) {
-                rows.add(
-                        400,
-                        "UTF-8: " + name,
-                        BadRequest.post("application/json").body(with(json, bytes)));
+                rows.add(400, "UTF-8: " + name, JSON.body(with(json, bytes)));
             }
-            rows.add(
-                    400,
-                    "UTF-8 in XML: " + name,
-                    BadRequest.post("application/xml").body(with(xmlWith("<sid>@@</sid>"), bytes)));
-            rows.add(
-                    400,
-                    "UTF-8 in a batch: " + name,
-                    BadRequest.batch("application/json")
-                            .body(with(
-                                    "{\"replicationList\":[{\"action\":\"Cancel\",\"appName\":\"A\",\"id\":\"@@\"}]}",
-                                    bytes)));
+            rows.add(400, "UTF-8 in XML: " + name, xml.body(with(xmlWith("<sid>@@</sid>"), bytes)));
+            rows.add(400, "UTF-8 in a batch: " + name, batch.body(with(cancel, bytes)));
         });
         for (Charset charset : List.of(StandardCharsets.UTF_16, StandardCharsets.UTF_16LE, Charset.forName("UTF-32"))) {
-            rows.add(
-                    400,
-                    "JSON in " + charset,
-                    BadRequest.post("application/json").body(GOOD.getBytes(charset)));
+            rows.add(400, "JSON in " + charset, JSON.body(GOOD.getBytes(charset)));
         }
     }
 
@@ -284,7 +268,7 @@ final class BadBodies {
                     target[0] + " with a Content-Length of 10 GB",
                     request.header("Content-Length", "10000000000"));
         }
-        RawRequest gzip = BadRequest.post("application/json").header("Content-Encoding", "gzip");
+        RawRequest gzip = JSON.header("Content-Encoding", "gzip");
         rows.add(413, "1 MiB and a byte from gzip", gzip.body(Gzip.pack(large)));
         rows.add(413, "20 MiB from gzip", gzip.body(Gzip.pack(new byte[20 * MIB])));
         byte[] whole = Gzip.pack(RawRequest.utf8(GOOD));
@@ -317,12 +301,8 @@ final class BadBodies {
             rows.add(400, type, BadRequest.post(type).body(body));
         }
         for (String encoding : List.of("deflate", "br", "gzip, gzip", "nix")) {
-            rows.add(
-                    415,
-                    "Content-Encoding: " + encoding,
-                    BadRequest.post("application/json")
-                            .header("Content-Encoding", encoding)
-                            .body(body));
+            RawRequest encoded = JSON.header("Content-Encoding", encoding);
+            rows.add(415, "Content-Encoding: " + encoding, encoded.body(body));
         }
     }
 }

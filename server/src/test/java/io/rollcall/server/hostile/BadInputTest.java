@@ -90,7 +90,7 @@ class BadInputTest {
     void an_invalid_batch_item_fails_alone_and_changes_nothing() throws IOException {
         String before = registry();
         Map<String, Integer> items = BadBatches.items();
-        String batch = "{\"replicationList\":[" + String.join(",", items.keySet()) + "]}";
+        String batch = BadRequest.batchOf(String.join(",", items.keySet()));
         String results = items.values().stream()
                 .map(status -> "{\"statusCode\":" + status + "}")
                 .collect(Collectors.joining(","));

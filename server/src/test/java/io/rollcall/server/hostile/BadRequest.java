@@ -52,6 +52,11 @@ record BadRequest(String name, int status, boolean ends, RawRequest request) {
                 new String[] {"GET", "/eureka/svips/" + name});
     }
 
+    /** Returns a batch of items that are separated by commas. */
+    static String batchOf(String items) {
+        return "{\"replicationList\":[" + items + "]}";
+    }
+
     /** Returns an item of a batch about the instance; {@code more} contains further fields. */
     static String item(String action, String more) {
         return "{\"action\":\"" + action + "\",\"appName\":\"KEPT\",\"id\":\"kept-1\"" + more + "}";

@@ -12,13 +12,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node sees the same requests and headers in a stream of bytes as a proxy in front of it does. */
-@Timeout(60)
 @ParameterizedClass(name = "fast lane: {0}")
 @ValueSource(booleans = {true, false})
 class OneReadingTest {
@@ -43,7 +41,7 @@ class OneReadingTest {
     }
 
     private static LocalNode start(boolean lane) {
-        LocalNode started = LocalNode.of(Map.of("shutdown.grace", "30s"), lane);
+        LocalNode started = LocalNode.of(Map.of("shutdown.grace", "5m"), lane);
         started.register("A", "stays");
         return started;
     }

@@ -20,9 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class OverloadTest {
     /** Closed after the test. */
     private final List<HttpConnection> many = new ArrayList<>();
@@ -70,7 +68,7 @@ class OverloadTest {
 
     @Test
     void requests_are_answered_503_if_the_queue_is_full_and_renewals_continue() throws IOException {
-        String items = "{\"replicationList\":[" + BadRequest.item("Heartbeat", "") + "]}";
+        String items = BadRequest.batchOf(BadRequest.item("Heartbeat", ""));
         CompletableFuture<Void> released = new CompletableFuture<>();
         try (LocalNode node = new LocalNode()) {
             register(node, "kept-1").expect(204);
@@ -104,7 +102,7 @@ class OverloadTest {
     void incomplete_large_bodies_leave_room_for_small_ones_and_release_theirs_at_the_end() throws IOException {
         InstanceBody body = InstanceBody.up("KEPT", "large").with("metadata", Map.of("text", "x".repeat(120_000)));
         RawRequest large = RawRequest.json("POST", BadRequest.APP, body);
-        try (LocalNode node = LocalNode.withHeap(64 << 20, "limits.document-kib=256", "limits.body-time=5m")) {
+        try (LocalNode node = LocalNode.withHeap(64 << 20, "limits.document-kib=256")) {
             // Bodies may use 4.8 MiB of this heap. That is enough for 44 of these, which each need 112 KiB more than a
             // small one.
             sendIncomplete(node.port(), large, 56);

@@ -1,6 +1,7 @@
 package io.rollcall.server.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.protocol.metrics.ScrapedPage;
@@ -19,30 +20,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 class SlowClientsTest {
-    private static final Duration BODY_TIME = Duration.ofSeconds(1);
     private static final int DOCUMENT_KIB = 32;
     private static final int BATCH_KIB = 64;
     private static final byte[] ENDLESS_HEAD = RawRequest.utf8("GET /eureka/apps HTTP/1.1\r\nHost: a\r\nX: ");
     private static final RawRequest CHUNKED =
             BadRequest.post("application/json").header("Transfer-Encoding", "chunked");
 
-    private LocalNode node = start(Duration.ofMinutes(5));
+    private LocalNode node = start("5m");
     private final List<HttpConnection> slow = new ArrayList<>();
     private final BackgroundTasks clock = new BackgroundTasks(1);
 
-    private static LocalNode start(Duration bodyTime) {
-        LocalNode started = LocalNode.with(
-                        "workers=4",
-                        "cache-mib=0",
-                        "shutdown.grace=5m",
-                        "limits.body-time=" + bodyTime.toMillis() + "ms",
-                        "limits.document-kib=" + DOCUMENT_KIB,
-                        "limits.batch-kib=" + BATCH_KIB)
-                .start();
+    private static LocalNode start(String bodyTime) {
+        LocalNode started = new LocalNode(
+                "workers=4",
+                "cache-mib=0",
+                "shutdown.grace=5m",
+                "limits.body-time=" + bodyTime,
+                "limits.document-kib=" + DOCUMENT_KIB,
+                "limits.batch-kib=" + BATCH_KIB);
         started.register("KEPT", "kept-1");
         return started;
     }
@@ -50,18 +47,17 @@ class SlowClientsTest {
     /** Replaces the node by one whose time limit a test can reach. */
     private void limitTime() {
         node.close();
-        node = start(BODY_TIME);
+        node = start("1s");
     }
 
-    /** Connections that slow clients left must not delay this for the grace period, which exceeds the time of a test. */
+    /** Connections that slow clients left must not delay the stop for the grace period. */
     @AfterEach
-    @Timeout(120)
     void stop() throws IOException {
         clock.close();
         for (HttpConnection connection : slow) {
             connection.close();
         }
-        node.close();
+        assertTimeout(Eventually.PATIENCE, node::close);
     }
 
     private HttpConnection open(int receiveBuffer) throws IOException {
@@ -113,32 +109,36 @@ class SlowClientsTest {
     }
 
     @Test
-    void bodies_that_come_too_slowly_are_answered_408_and_endless_heads_are_cut_off() throws IOException {
+    void bodies_that_stop_are_answered_408_and_endless_heads_are_cut_off() throws IOException {
         // All three kinds wait for the same time limit together.
         limitTime();
         List<HttpConnection> heads = send(20, ENDLESS_HEAD);
-        List<HttpConnection> bodies = send(20, announced(10_000).bytes());
         dribble();
-        List<HttpConnection> withoutFirstChunk = new ArrayList<>();
         for (String begun : List.of("", "5", "5;name=")) {
-            HttpConnection connection = open(0);
-            connection.trySending(CHUNKED.bytes());
-            connection.trySending(RawRequest.utf8(begun));
-            withoutFirstChunk.add(connection);
+            send(1, CHUNKED.bytes()).get(0).trySending(RawRequest.utf8(begun));
         }
+        send(20, announced(10_000).bytes());
 
-        for (HttpConnection connection : bodies) {
-            connection.read().expectProblem(408, "1000 ms");
-            assertThat(connection.rest()).isEmpty();
-        }
-        for (HttpConnection connection : withoutFirstChunk) {
-            connection.read().expect(408);
-        }
-        for (HttpConnection connection : heads) {
+        for (HttpConnection connection : slow) {
+            if (!heads.contains(connection)) {
+                connection.read().expectProblem(408, "1000 ms");
+            }
             assertThat(connection.rest()).isEmpty();
         }
         Eventually.until(
                 () -> ScrapedPage.of(node).sum("registry_limit_hits_total", "limit", "body-time") == slow.size());
+    }
+
+    /** The node must write the answer within the limit too, or the next byte closes the connection. */
+    @Test
+    @Tag("system")
+    void a_body_that_comes_too_slowly_is_answered_408() throws IOException {
+        limitTime();
+        HttpConnection connection = send(1, announced(10_000).bytes()).get(0);
+        dribble();
+
+        connection.read().expectProblem(408, "1000 ms");
+        assertThat(connection.rest()).isEmpty();
     }
 
     @Test

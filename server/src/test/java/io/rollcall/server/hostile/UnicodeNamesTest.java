@@ -1,12 +1,11 @@
 package io.rollcall.server.hostile;
 
+import static io.rollcall.server.conformance.Request.encode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
@@ -49,23 +48,19 @@ class UnicodeNamesTest {
         for (String language : List.of("tr", "lt", "en")) {
             Locale.setDefault(Locale.forLanguageTag(language));
             String id = "id-\u0131-" + language;
-            node.post("/eureka/apps/" + encoded(lower), InstanceBody.up(lower, id))
+            node.post("/eureka/apps/" + encode(lower), InstanceBody.up(lower, id))
                     .expect(204);
 
             for (String name : List.of(lower, upper)) {
-                String path = "/eureka/apps/" + encoded(name);
+                String path = "/eureka/apps/" + encode(name);
                 HttpAnswer found = node.getJson(path);
                 assertThat(found.status()).as("%s in %s", name, language).isEqualTo(200);
                 assertThat(found.json().at("/application/name").asText()).isEqualTo(upper);
-                node.put(path + "/" + encoded(id)).expect(200);
+                node.put(path + "/" + encode(id)).expect(200);
                 // Ids are case-sensitive.
-                node.put(path + "/" + encoded(id.toUpperCase(Locale.ROOT))).expect(404);
+                node.put(path + "/" + encode(id.toUpperCase(Locale.ROOT))).expect(404);
             }
-            node.delete("/eureka/apps/" + encoded(upper) + "/" + encoded(id)).expect(200);
+            node.delete("/eureka/apps/" + encode(upper) + "/" + encode(id)).expect(200);
         }
-    }
-
-    private static String encoded(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -76,8 +76,7 @@ class WhoIsSpeakingTest {
                 RawRequest.of("DELETE", BadRequest.KEPT + "/status").raw(marked),
                 RawRequest.of("PUT", BadRequest.KEPT + "/metadata?a=b").raw(marked),
                 BadRequest.register("new").raw(marked),
-                RawRequest.json(
-                        "POST", BadRequest.BATCH, "{\"replicationList\":[" + BadRequest.item("Cancel", "") + "]}"),
+                RawRequest.json("POST", BadRequest.BATCH, BadRequest.batchOf(BadRequest.item("Cancel", ""))),
                 // An untrusted sender gets no details about errors in its request.
                 RawRequest.json("POST", BadRequest.BATCH, "{"));
     }

@@ -3,7 +3,9 @@ package io.rollcall.server.conformance.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.RawHttp;
+import io.rollcall.server.conformance.ServerUnderTest;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.HttpAnswer;
 import java.net.URI;
 import org.junit.jupiter.api.AutoClose;
@@ -15,7 +17,8 @@ import org.junit.jupiter.api.Test;
  */
 class RecordedAnomaliesTest {
     @AutoClose
-    private final LocalNode node = LocalNode.inRealTime();
+    private final LocalNode node =
+            LocalNode.with().on(new VirtualTime(ServerUnderTest.START)).start();
 
     private HttpAnswer replay(String name) {
         try (RawHttp http = new RawHttp(URI.create(node.serviceUrl()))) {
@@ -24,7 +27,7 @@ class RecordedAnomaliesTest {
     }
 
     private String shown(String app, String id) {
-        HttpAnswer answer = node.get("/eureka/apps/" + app + "/" + id, "Accept", "application/json");
+        HttpAnswer answer = node.getJson("/eureka/apps/" + app + "/" + id);
         return answer.status() + " " + answer.text();
     }
 

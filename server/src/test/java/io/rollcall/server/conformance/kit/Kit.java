@@ -2,6 +2,7 @@ package io.rollcall.server.conformance.kit;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
+import io.rollcall.testkit.Ports;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ final class Kit implements AutoCloseable {
         if (url.isBlank()) {
             // Samples carry the real time of day.
             VirtualTime time = new VirtualTime(Instant.now());
-            peer = new OldPeer(0, time);
+            peer = new OldPeer(Ports.free(), time);
             own = LocalNode.with("eureka-peers=" + peer.url(), "limits.instances=100000")
                     .on(time)
                     .start();

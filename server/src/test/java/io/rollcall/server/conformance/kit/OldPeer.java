@@ -7,7 +7,6 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
-import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -21,11 +20,15 @@ import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
 import io.rollcall.server.conformance.kit.Item.Action;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TlsMock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +39,18 @@ import org.jspecify.annotations.Nullable;
 final class OldPeer implements AutoCloseable {
     private static final String NO_APPLICATIONS =
             "{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}";
-    /** Longer than the timeout of any sender. */
-    private static final int TOO_LONG_MILLIS = 8_000;
 
     private final int port;
     private final @Nullable VirtualTime time;
     private final List<Batch> batches = new CopyOnWriteArrayList<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Map<String, ItemAnswer> nextAnswers = new ConcurrentHashMap<>();
+
+    /** Batches that have left the target and that will get no answer. The virtual clock waits for their arrival. */
+    private final AtomicInteger underWay = new AtomicInteger();
+
+    private volatile CompletableFuture<Void> testEnded = new CompletableFuture<>();
+    private volatile boolean isSilent;
     private volatile @Nullable ResponseDefinition insteadOfResults;
     private WireMockServer server;
 
@@ -53,19 +60,20 @@ final class OldPeer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param port port to listen on; 0 selects a free one, which stays the same after a restart
      * @param time the clock of the target; null if it runs in real time
      */
     OldPeer(int port, @Nullable VirtualTime time) {
+        this.port = port;
         this.time = time;
-        this.server = started(port);
-        this.port = server.port();
+        this.server = started();
+        if (time != null) {
+            time.expectNoAnswer(url -> isSilent && url.endsWith("/batch/") && underWay.incrementAndGet() > 0);
+        }
     }
 
-    private WireMockServer started(int atPort) {
-        WireMockServer fresh = new WireMockServer(options()
-                .bindAddress("127.0.0.1")
-                .port(atPort)
+    private WireMockServer started() {
+        WireMockServer fresh = new WireMockServer(TlsMock.options()
+                .port(port)
                 .containerThreads(40)
                 .disableRequestJournal()
                 .extensions(new Results()));
@@ -86,9 +94,9 @@ final class OldPeer implements AutoCloseable {
 
     /** Restores the default answers and forgets all instances and batches. */
     void startsAnew() {
-        if (time != null) {
-            time.expectNoAnswer(url -> false);
-        }
+        testEnded.complete(null);
+        testEnded = new CompletableFuture<>();
+        underWay.set(0);
         recovers();
         nextAnswers.clear();
         held.clear();
@@ -100,15 +108,18 @@ final class OldPeer implements AutoCloseable {
         insteadOfResults = answer.build();
     }
 
-    /** Answers no batch in time, until {@link #recovers} is called. */
+    /** Leaves every batch without an answer, until {@link #recovers} is called. */
     void fallsSilent() {
-        answersBatchesWith(aResponse().withFixedDelay(TOO_LONG_MILLIS));
         if (time != null) {
-            time.expectNoAnswer(url -> insteadOfResults != null);
+            // Batches of earlier tests get their answer.
+            time.pass(Duration.ZERO);
         }
+        answersBatchesWith(aResponse().withStatus(503));
+        isSilent = true;
     }
 
     void recovers() {
+        isSilent = false;
         insteadOfResults = null;
     }
 
@@ -133,7 +144,7 @@ final class OldPeer implements AutoCloseable {
     }
 
     void listensAgain() {
-        server = started(port);
+        server = started();
     }
 
     // ---- received batches --------------------------------------------------------------------------
@@ -166,7 +177,12 @@ final class OldPeer implements AutoCloseable {
         if (time == null) {
             Eventually.until(what, condition::getAsBoolean);
         } else {
-            time.passUntil(what, condition);
+            time.passUntil(what, () -> {
+                if (underWay.get() > 0) {
+                    Eventually.until(() -> underWay.get() <= 0);
+                }
+                return condition.getAsBoolean();
+            });
         }
     }
 
@@ -218,6 +234,7 @@ final class OldPeer implements AutoCloseable {
 
     @Override
     public void close() {
+        testEnded.complete(null);
         server.stop();
     }
 
@@ -234,12 +251,18 @@ final class OldPeer implements AutoCloseable {
                 return event.getResponseDefinition();
             }
             Batch batch = Batch.of(event.getRequest());
+            boolean staysSilent = isSilent;
+            ResponseDefinition answer;
             synchronized (held) {
                 ResponseDefinition instead = insteadOfResults;
-                ResponseDefinition answer = instead != null ? instead : results(batch);
+                answer = instead != null ? instead : results(batch);
                 batches.add(batch);
-                return answer;
             }
+            if (staysSilent) {
+                underWay.decrementAndGet();
+                testEnded.join();
+            }
+            return answer;
         }
 
         private ResponseDefinition results(Batch batch) {

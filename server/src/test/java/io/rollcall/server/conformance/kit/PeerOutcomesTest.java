@@ -63,34 +63,30 @@ class PeerOutcomesTest extends KitFixture {
 
     @Test
     void an_item_older_than_its_renewal_interval_is_dropped() {
+        assertThat(peer.holds(registeredAndGivenUp())).isFalse();
+    }
+
+    @Test
+    void the_next_heartbeat_repairs_a_dropped_item() {
+        Sample brief = registeredAndGivenUp();
+
+        target.renew(brief);
+
+        peer.awaitHeld(brief);
+    }
+
+    /** Returns an instance with a short renewal interval, whose item the peer refused for longer than that. */
+    private Sample registeredAndGivenUp() {
         Sample brief = Sample.up().renewedEvery(1);
         peer.answersBatchesWith(aResponse().withStatus(503));
         target.register(brief);
         target.register(shop);
         peer.awaitAttempts(brief, 1);
-
         peer.await("a batch with the one and without the other", () -> peer.batches().stream()
                 .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
-
         peer.recovers();
         peer.awaitHeld(shop);
-        assertThat(peer.holds(brief)).isFalse();
-    }
-
-    @Test
-    void the_next_heartbeat_repairs_a_dropped_item() {
-        Sample brief = Sample.up().renewedEvery(1);
-        peer.answersBatchesWith(aResponse().withStatus(503));
-        target.register(brief);
-        target.register(shop);
-        peer.await("the other is given up", () -> peer.batches().stream()
-                .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
-        peer.recovers();
-        peer.awaitHeld(shop);
-
-        target.renew(brief);
-
-        peer.awaitHeld(brief);
+        return brief;
     }
 
     // ---- not sent again ----------------------------------------------------------------------------

@@ -3,6 +3,7 @@ package io.rollcall.server.conformance.model;
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.Registrations;
 import io.rollcall.server.conformance.Request;
+import io.rollcall.server.conformance.ServerUnderTest;
 import io.rollcall.server.conformance.Tree;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.ArrayList;
@@ -68,10 +69,10 @@ final class Walk {
     private List<String> step(Operation operation) {
         Request request = operation.request();
         history.add(history.size() + 1 + ". " + operation.way() + " " + request);
-        long before = System.currentTimeMillis();
+        long before = ServerUnderTest.millis();
         HttpAnswer reply = http.send(request);
         history.set(history.size() - 1, history.get(history.size() - 1) + " -> " + reply.status());
-        long after = System.currentTimeMillis();
+        long after = ServerUnderTest.millis();
         List<String> differences = new ArrayList<>();
         Expected expected = model.apply(operation, assignedDirty(operation, reply, before, after, differences));
         compareAnswer(expected, reply, differences);

@@ -130,8 +130,9 @@ class JdkDnsTest {
     @Test
     void a_host_name_resolves_to_its_addresses() throws IOException {
         assertThat(new JdkDns().addresses("localhost")).contains("127.0.0.1");
-        assertThatThrownBy(() -> new JdkDns().addresses("no.such.host.invalid"))
+        // The JDK finds this name unknown without asking a name server.
+        assertThatThrownBy(() -> new JdkDns().addresses("[no.such.host]"))
                 .isInstanceOf(IOException.class)
-                .hasMessage("no address of no.such.host.invalid was found");
+                .hasMessage("no address of [no.such.host] was found");
     }
 }

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.RawRequest;
 import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.util.List;
@@ -27,14 +28,10 @@ import org.slf4j.LoggerFactory;
 @ParameterizedClass(name = "fast lane: {0}")
 @ValueSource(booleans = {true, false})
 class BrokenChunksTest {
-    private static final String HEAD = String.join(
-            "\r\n",
-            "POST /eureka/apps/ORDERS HTTP/1.1",
-            "Host: localhost",
-            "Content-Type: application/json",
-            "Transfer-Encoding: chunked",
-            "",
-            "");
+    private static final String HEAD = RawRequest.of("POST", "/eureka/apps/ORDERS")
+            .header("Content-Type", "application/json")
+            .header("Transfer-Encoding", "chunked")
+            .toString();
 
     private final LocalNode node;
     private final Queue<String> traces = new ConcurrentLinkedQueue<>();

@@ -10,7 +10,6 @@ import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,7 +119,7 @@ class HttpApiPageTest {
                 EXAMPLE.matcher(page).results().map(MatchResult::group).toList();
 
         String script = String.join("\n", examples).replace("http://localhost:8761", node.url());
-        TestProcess.run(Duration.ofMinutes(1), List.of("bash", "-ec", "cd " + folder + "\n" + script));
+        TestProcess.run(Eventually.PATIENCE, List.of("bash", "-ec", "cd " + folder + "\n" + script));
 
         assertThat(examples).hasSameSizeAs(rows.keySet());
         routes().forEach((label, route) -> Eventually.asserted(() -> assertThat(

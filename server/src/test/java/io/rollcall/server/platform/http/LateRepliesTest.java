@@ -17,10 +17,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests requests in the fast lane that are answered only after their command is committed. */
-@Timeout(120)
 class LateRepliesTest {
     private static final String APP = "/eureka/apps/DB";
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.server.node.LocalNode;
@@ -20,12 +21,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests resources whose answer is complete only after the method has returned. */
-@Timeout(120)
 class LaterAnswersTest {
     private static final int QUEUE = 10;
 
@@ -50,7 +49,7 @@ class LaterAnswersTest {
     }
 
     private void awaitAsked(int count) {
-        Eventually.until(() -> slow().asked() == count);
+        Eventually.until(() -> slow().asked() == count && !slow().isCalled());
     }
 
     @ParameterizedTest
@@ -181,7 +180,7 @@ class LaterAnswersTest {
         assertThat(node.put("/slow/1").text()).startsWith("words");
 
         // A request that still counted would delay this for the grace period.
-        node.close();
+        assertTimeout(Eventually.PATIENCE, node::close);
     }
 
     @Test
@@ -225,7 +224,7 @@ class LaterAnswersTest {
     void a_drain_may_last_for_its_maximum_wait_time() {
         CompletableFuture<HttpAnswer> asked = ask("PUT", "/slow/one");
         awaitAsked(1);
-        Eventually.until(() -> slow().patience("one").compareTo(Duration.ofSeconds(60)) > 0);
+        assertThat(slow().patience("one")).isGreaterThan(Duration.ofSeconds(60));
         slow().outcome("one").complete("words");
         asked.join().expect(200);
     }

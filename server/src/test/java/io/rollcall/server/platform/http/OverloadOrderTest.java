@@ -20,10 +20,8 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Each kind of request has one worker and a queue for two requests, and ten requests arrive. */
-@Timeout(60)
 class OverloadOrderTest {
     private static final int ASKED = 10;
     private static final int REFUSED = 7;

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.http;
 
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.jersey.JerseyHandler;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import jakarta.ws.rs.DELETE;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +46,7 @@ public final class SlowResource {
     private final Map<String, CompletableFuture<String>> outcomes = new ConcurrentHashMap<>();
     private final Map<String, AsyncResponse> suspended = new ConcurrentHashMap<>();
     private final Map<String, Request> put = new ConcurrentHashMap<>();
+    private final Set<Thread> callers = ConcurrentHashMap.newKeySet();
 
     SlowResource(Executor later) {
         this.later = later;
@@ -59,6 +63,13 @@ public final class SlowResource {
                 }
             });
         }
+    }
+
+    /** Whether a thread that called this resource is still in Jersey, where it would write a complete answer itself. */
+    boolean isCalled() {
+        return callers.stream()
+                .flatMap(caller -> Stream.of(caller.getStackTrace()))
+                .anyMatch(frame -> frame.getClassName().equals(JerseyHandler.class.getName()));
     }
 
     CompletableFuture<String> outcome(String name) {
@@ -87,14 +98,14 @@ public final class SlowResource {
     @DELETE
     @RoutePolicy(role = Role.ANYONE, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> delete(@PathParam("name") String name) {
+        callers.add(Thread.currentThread());
         return outcome(name).thenApply(words -> answerTo(words, ""));
     }
 
-    /** The time-out for the answer to a PUT; 0 if the request is not suspended yet. */
+    /** The time-out for the answer to a PUT that waits. */
     Duration patience(String name) {
-        var response = Objects.requireNonNull(put.get(name)).getResponse();
-        return Duration.ofMillis(
-                response.isSuspended() ? response.getSuspendContext().getTimeout(TimeUnit.MILLISECONDS) : 0);
+        var waiting = Objects.requireNonNull(put.get(name)).getResponse().getSuspendContext();
+        return Duration.ofMillis(waiting.getTimeout(TimeUnit.MILLISECONDS));
     }
 
     @POST
@@ -125,6 +136,7 @@ public final class SlowResource {
 
     /** Creates the answer on this thread if the text is known, and otherwise on a thread for late answers. */
     private CompletionStage<Response> answer(String name, String body) {
+        callers.add(Thread.currentThread());
         CompletableFuture<String> outcome = outcome(name);
         return outcome.isDone()
                 ? outcome.thenApply(words -> answerTo(words, body))

@@ -45,13 +45,19 @@ class RegistryLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
-    void a_full_heap_refuses_what_adds_and_serves_the_rest(boolean withLane, String query) {
-        try (LocalNode node = LocalNode.of(Map.of(), withLane)) {
+    void a_full_heap_refuses_what_adds_and_serves_the_rest(boolean withLane, String query) throws IOException {
+        try (LocalNode node = LocalNode.of(Map.of(), withLane);
+                HttpConnection connection = new HttpConnection(node.port())) {
             register(node, sized("known", 2_000), query).expect(204);
             register(node, sized("leaving", 20_000), query).expect(204);
             fill(node, 0);
 
-            register(node, sized("new", 10), query).expectProblem(503, NAMES_THE_HEAP);
+            String added = InstanceBody.of(sized("new", 10)).json();
+            connection
+                    .ask(HttpConnection.post("/eureka/apps/APP" + query, "", added))
+                    .expectProblem(503, NAMES_THE_HEAP);
+            // The refusal leaves the connection open for renewals.
+            connection.ask(HttpConnection.put("/eureka/apps/APP/known")).expect(200);
             register(node, sized("known", 9_000), query).expectProblem(503, NAMES_THE_HEAP);
             node.put("/eureka/apps/APP/known/metadata?b=" + "y".repeat(1_000)).expectProblem(503, NAMES_THE_HEAP);
             assertThat(node.registry.budget().refusals(Share.REGISTRY)).isEqualTo(3);
@@ -63,24 +69,6 @@ class RegistryLimitsTest {
             node.get("/eureka/apps").expect(200);
             node.delete("/eureka/apps/APP/leaving").expect(200);
             register(node, sized("new", 10), query).expect(204);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true,''", "false,''", "true,?ephemeral=false", "false,?ephemeral=false"})
-    void a_refusal_leaves_the_connection_open_for_renewals(boolean withLane, String query) throws IOException {
-        try (LocalNode node = LocalNode.of(Map.of(), withLane);
-                HttpConnection connection = new HttpConnection(node.port())) {
-            node.register("APP", "known");
-            fill(node, 0);
-            byte[] registration = HttpConnection.post(
-                    "/eureka/apps/APP" + query,
-                    "",
-                    InstanceBody.up("APP", "new").json());
-
-            connection.ask(registration).expect(503);
-
-            connection.ask(HttpConnection.put("/eureka/apps/APP/known")).expect(200);
         }
     }
 

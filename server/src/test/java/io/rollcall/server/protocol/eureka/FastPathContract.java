@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.eureka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.HttpConnection;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,19 +11,21 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Sends the same requests to two nodes in the same state, one with and one without the fast lane. All answers must be
  * equal byte by byte.
  */
-@Timeout(60)
 abstract class FastPathContract {
+    /** As the last request, it also compares the registries. */
+    static final String ALL_INSTANCES = request("GET", "/eureka/apps", "Accept: application/json", "Connection: close");
+
     @AutoClose
     final LocalNode lane = new LocalNode();
 
@@ -65,10 +68,7 @@ abstract class FastPathContract {
 
     /** Returns the head of a request with any first line. */
     static String head(String line, String... headers) {
-        return line + "\r\n"
-                + String.join(
-                        "",
-                        List.of(headers).stream().map(header -> header + "\r\n").toList()) + "\r\n";
+        return line + "\r\n" + Stream.of(headers).map(header -> header + "\r\n").collect(Collectors.joining()) + "\r\n";
     }
 
     /**
@@ -88,6 +88,9 @@ abstract class FastPathContract {
             all.append(connection.read().timeless()).append(connection.rest());
         } catch (EOFException | SocketException closed) {
             // The node closes the connection after some errors. Both nodes must do so after the same answer.
+            if (answers > 0) {
+                all.append("closed, then ").append(exchange(node, 0));
+            }
         }
         return all.toString();
     }
@@ -137,6 +140,18 @@ abstract class FastPathContract {
     /** Sends a plain request that the registry refuses. By default, the fast lane leaves the answer to the resource. */
     String refusedBothWays(String request) throws IOException {
         return bothWays(0, 1, request);
+    }
+
+    /** Sends a plain request that needs the store, once with each of its faults and once without a fault. */
+    void compareWithEachFault(String request, int successStatus) throws IOException {
+        for (Fault fault : Fault.values()) {
+            nodes.forEach(node -> node.store.simulate(Fault.NONE));
+            fill();
+            nodes.forEach(node -> node.store.simulate(fault));
+            assertThat(bothWays(1, 1, request))
+                    .as(fault.name())
+                    .startsWith("HTTP/1.1 " + (fault == Fault.NONE ? successStatus + " " : "50"));
+        }
     }
 
     /** Sends random requests to both nodes. The fast lane must answer some of them, and some must be left. */

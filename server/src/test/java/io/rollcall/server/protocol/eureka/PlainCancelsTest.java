@@ -6,23 +6,18 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.history.InstanceEvent;
-import io.rollcall.server.registry.persistent.MemoryStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares requests to cancel an instance in the fast lane with the resource, and the registries afterwards. */
 class PlainCancelsTest extends FastPathContract {
     private static final String ONE = "/eureka/apps/ORDERS/o-1";
     private static final String ENTRY = "/eureka/apps/DB/db-1";
     private static final String PLAIN = request("DELETE", ONE);
-    private static final String ALL_INSTANCES =
-            request("GET", "/eureka/apps", "Accept: application/json", "Connection: close");
 
     PlainCancelsTest() {
         super(PLAIN, "HTTP/1.1 200 OK\r\n", ALL_INSTANCES);
@@ -44,12 +39,6 @@ class PlainCancelsTest extends FastPathContract {
             node.persist(LocalNode.instance("DB", "db-1"));
             node.pass(Duration.ofSeconds(20));
         }
-    }
-
-    /** Adds the registry of the node, because some requests close their connection. */
-    @Override
-    String exchange(LocalNode node, int answers, String... pieces) throws IOException {
-        return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
     @Override
@@ -106,13 +95,9 @@ class PlainCancelsTest extends FastPathContract {
         assertThat(bothWays(3, 6, many)).contains("HTTP/1.1 200 ", "HTTP/1.1 404 ");
     }
 
-    @ParameterizedTest
-    @EnumSource(MemoryStore.Fault.class)
-    void a_store_that_does_not_accept_the_cancellation_of_an_entry_gets_the_same_answer(MemoryStore.Fault fault)
-            throws IOException {
-        nodes.forEach(node -> node.store.simulate(fault));
-        String answer = bothWays(1, 1, request("DELETE", ENTRY));
-        assertThat(answer).startsWith(fault == MemoryStore.Fault.NONE ? "HTTP/1.1 200 " : "HTTP/1.1 50");
+    @Test
+    void a_store_that_does_not_accept_the_cancellation_of_an_entry_gets_the_same_answer() throws IOException {
+        compareWithEachFault(request("DELETE", ENTRY), 200);
     }
 
     @Test

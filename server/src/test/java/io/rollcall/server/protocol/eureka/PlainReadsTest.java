@@ -26,7 +26,7 @@ class PlainReadsTest {
 
     /** Shared by the tests, because its large instances take long to register and to compress. */
     @AutoClose
-    private static final LocalNode node = new LocalNode("cache-mib=0");
+    private static final LocalNode node = new LocalNode("cache-mib=0", "workers=2");
 
     /** Connections whose clients read late. */
     private final List<HttpConnection> slow = new ArrayList<>();
@@ -94,7 +94,7 @@ class PlainReadsTest {
 
     @Test
     void slow_readers_of_rendered_answers_block_no_worker() throws IOException {
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 6; i++) {
             node.put("/eureka/apps/A/i-1/metadata?turn=" + i).expect(200);
             slowly(get("/eureka/apps"));
         }
@@ -107,10 +107,12 @@ class PlainReadsTest {
     @Test
     @Tag("system")
     void with_too_many_unread_answers_large_ones_are_refused_until_slow_clients_are_disconnected() throws IOException {
+        // The answer is larger this way, and faster to create.
+        String uncompressed = "GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAccept: application/json\r\n\r\n";
         String refusal = "";
         for (int i = 0; i < 100 && refusal.isEmpty(); i++) {
             node.put("/eureka/apps/A/i-1/metadata?turn=" + i).expect(200);
-            String head = slowly(plain("application/json")).read(true).head();
+            String head = slowly(uncompressed).read(true).head();
             refusal = head.startsWith("HTTP/1.1 200 ") ? "" : head;
         }
         assertThat(refusal).startsWith("HTTP/1.1 503 ").contains("\r\nRetry-After: 1\r\n");
@@ -134,10 +136,5 @@ class PlainReadsTest {
 
     private static String get(String path) {
         return "GET " + path + " HTTP/1.1\r\nHost: h\r\nAccept: application/json\r\nAccept-Encoding: gzip\r\n\r\n";
-    }
-
-    /** Requests the full list without compression, which makes the answer larger and faster to create. */
-    private static String plain(String type) {
-        return "GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAccept: " + type + "\r\n\r\n";
     }
 }

@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares registrations in the fast lane with the resource, and the registries of both nodes afterwards. */
 class PlainRegistrationsTest extends FastPathContract {
@@ -29,13 +27,10 @@ class PlainRegistrationsTest extends FastPathContract {
             .withMetadata(Map.of("zone", "a"))
             .withLastDirtyTimestamp(LocalNode.START.toEpochMilli() + 1));
     private static final String SAME = body(LocalNode.instance("ORDERS", "o-1"));
-    private static final String PERSISTENT =
-            body(LocalNode.instance("ORDERS", "o-persistent").withMetadata(Map.of("rollcall.ephemeral", "false")));
+    private static final String PERSISTENT = withMode("o-persistent", "false");
     private static final String KNOWN_PERSISTENT =
             body(LocalNode.instance("DB", "db-1").withMetadata(Map.of("rollcall.ephemeral", "false", "zone", "b")));
     private static final String PLAIN = post(ALL, NEW, JSON);
-    private static final String ALL_INSTANCES =
-            request("GET", "/eureka/apps", "Accept: application/json", "Connection: close");
 
     PlainRegistrationsTest() {
         super(PLAIN, "HTTP/1.1 204 No Content\r\n", ALL_INSTANCES);
@@ -65,6 +60,10 @@ class PlainRegistrationsTest extends FastPathContract {
         return InstanceBody.of(instance).json();
     }
 
+    private static String withMode(String id, String ephemeral) {
+        return body(LocalNode.instance("ORDERS", id).withMetadata(Map.of("rollcall.ephemeral", ephemeral)));
+    }
+
     private static String post(String target, String body, String... headers) {
         return sized("POST " + target + " HTTP/1.1", body, headers) + body;
     }
@@ -72,12 +71,6 @@ class PlainRegistrationsTest extends FastPathContract {
     /** Returns a head with the length of the body. */
     private static String sized(String line, String body, String... headers) {
         return head(line + "\r\nHost: h\r\nContent-Length: " + body.length(), headers);
-    }
-
-    /** Adds the registry of the node, because some requests close their connection. */
-    @Override
-    String exchange(LocalNode node, int answers, String... pieces) throws IOException {
-        return super.exchange(node, answers, pieces) + super.exchange(node, 0);
     }
 
     @Override
@@ -88,10 +81,7 @@ class PlainRegistrationsTest extends FastPathContract {
     @Test
     void the_fast_lane_answers_a_refusal_of_the_registry_like_the_resource() throws IOException {
         for (String request : List.of(
-                post(
-                        ALL,
-                        body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "false"))),
-                        JSON),
+                post(ALL, withMode("o-1", "false"), JSON),
                 post(
                         ALL,
                         PERSISTENT.replace(
@@ -118,10 +108,7 @@ class PlainRegistrationsTest extends FastPathContract {
                                 .withStatus(InstanceStatus.DOWN)
                                 .withLastDirtyTimestamp(1)),
                         JSON),
-                post(
-                        ALL,
-                        body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "true"))),
-                        JSON),
+                post(ALL, withMode("o-1", "true"), JSON),
                 post(ALL, PERSISTENT, JSON),
                 post("/eureka/apps/DB", KNOWN_PERSISTENT, JSON),
                 post(ALL + "?ephemeral=false", NEW, JSON),
@@ -219,7 +206,7 @@ class PlainRegistrationsTest extends FastPathContract {
                 NEW.replace("MyOwn", "Elsewhere").replace("DefaultDataCenterInfo", "Other"),
                 NEW.replace("\"8080\"", "\"x\"").replace("8080", "\"x\""),
                 body(LocalNode.instance("BILLING", "b-1")),
-                body(LocalNode.instance("ORDERS", "o-1").withMetadata(Map.of("rollcall.ephemeral", "what"))))) {
+                withMode("o-1", "what"))) {
             requests.add(post(ALL, body, JSON));
         }
 
@@ -250,21 +237,14 @@ class PlainRegistrationsTest extends FastPathContract {
             bothWays(1, 1, PLAIN.substring(0, cut), PLAIN.substring(cut));
         }
         bothWays(1, 1, PLAIN.substring(0, body), NEW.substring(0, 100), NEW.substring(100));
-        bothWays(1, 2, PLAIN.substring(0, body + 20), NEW.substring(20) + post(ALL, "{}", JSON));
-        bothWays(
-                0,
-                1,
-                post(ALL, "{}", JSON).substring(0, 40),
-                post(ALL, "{}", JSON).substring(40));
+        String invalid = post(ALL, "{}", JSON);
+        bothWays(1, 2, PLAIN.substring(0, body + 20), NEW.substring(20) + invalid);
+        bothWays(0, 1, invalid.substring(0, 40), invalid.substring(40));
     }
 
-    @ParameterizedTest
-    @EnumSource(MemoryStore.Fault.class)
-    void a_store_that_does_not_accept_a_persistent_registration_gets_the_same_answer(MemoryStore.Fault fault)
-            throws IOException {
-        nodes.forEach(node -> node.store.simulate(fault));
-        String answer = bothWays(1, 1, post(ALL, PERSISTENT, JSON));
-        assertThat(answer).startsWith(fault == MemoryStore.Fault.NONE ? "HTTP/1.1 204 " : "HTTP/1.1 50");
+    @Test
+    void a_store_that_does_not_accept_a_persistent_registration_gets_the_same_answer() throws IOException {
+        compareWithEachFault(post(ALL, PERSISTENT, JSON), 204);
     }
 
     @Test

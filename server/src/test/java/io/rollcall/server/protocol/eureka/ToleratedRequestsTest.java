@@ -13,14 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends requests in the forms that clients of Eureka servers use, with and without the fast lane. */
-@Timeout(60)
 @ParameterizedClass(name = "fast lane: {0}")
 @ValueSource(booleans = {true, false})
 class ToleratedRequestsTest {

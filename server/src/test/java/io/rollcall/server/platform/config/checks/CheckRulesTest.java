@@ -114,7 +114,6 @@ class CheckRulesTest {
                 "A B: tcp|the application name before the colon is missing",
                 "A:|the kind after the colon is missing",
                 "A: udp|the check 'udp' is none of tcp, http, https and none",
-                "A: udp|the check 'udp' is none of",
                 "A: port=1|the check 'port=1' is none of",
                 "A: none port=1|'none' has no settings",
                 "A: tcp 5432|'5432' is not a setting such as port=5432",

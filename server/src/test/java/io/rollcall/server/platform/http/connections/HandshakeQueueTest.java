@@ -50,6 +50,7 @@ class HandshakeQueueTest {
                 "tls.certificates-file", identity.certificate().toString()));
         connections = new Connections(config, TlsFiles.open(config));
         connections.install(listener, handshakes, new HeapBudget(256 << 20), System::nanoTime);
+        listener.getKeepAlive().setIdleTimeoutInSeconds(-1);
         server.addListener(listener);
         server.getServerConfiguration().addHttpHandler(new HttpHandler() {
             @Override

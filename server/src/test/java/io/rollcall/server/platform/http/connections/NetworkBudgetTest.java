@@ -120,10 +120,6 @@ class NetworkBudgetTest {
         }
     }
 
-    private static byte[] json(String path) {
-        return RawRequest.of("GET", path).header("Accept", "application/json").bytes();
-    }
-
     private void assertSmallRequestsGoOn(boolean tls) throws IOException {
         for (byte[] request : List.of(PROBE, RENEWAL, SMALL_READ, HttpConnection.get("/metrics"))) {
             connect(tls).ask(request).expect(200);
@@ -213,7 +209,7 @@ class NetworkBudgetTest {
             stalled.get(i).read().expect(200);
         }
         for (HttpConnection connection : stalled) {
-            connection.send(json("/eureka/apps"));
+            connection.send(HttpConnection.get("/eureka/apps"));
         }
 
         assertSmallRequestsGoOn(true);
@@ -229,10 +225,13 @@ class NetworkBudgetTest {
     void slow_clients_share_a_large_answer_and_each_receives_all_of_it(boolean tls) throws IOException {
         start(256, "cache-mib=64");
         registerLarge(200, 30_000);
-        String whole = connect(tls).ask(json("/eureka/apps/LARGE")).expect(200).text();
+        String whole = connect(tls)
+                .ask(HttpConnection.get("/eureka/apps/LARGE"))
+                .expect(200)
+                .text();
         List<HttpConnection> slow = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            slow.add(askWithoutReading(tls, json("/eureka/apps/LARGE")));
+            slow.add(askWithoutReading(tls, HttpConnection.get("/eureka/apps/LARGE")));
         }
 
         Eventually.until(() -> node.budget.used(UNREAD_ANSWERS) > whole.length());
@@ -248,7 +247,7 @@ class NetworkBudgetTest {
     void a_client_that_reads_late_receives_a_streamed_document_that_exceeds_the_budget() throws IOException {
         start(64);
         registerLarge(400, 30_000);
-        HttpConnection late = askWithoutReading(true, json("/api/v1/applications/LARGE"));
+        HttpConnection late = askWithoutReading(true, HttpConnection.get("/api/v1/applications/LARGE"));
 
         Eventually.until(() -> node.budget.used(UNREAD_ANSWERS) > node.budget.capacity(UNREAD_ANSWERS) / 3);
 
@@ -260,7 +259,7 @@ class NetworkBudgetTest {
     void small_unread_answers_stay_within_the_budget() throws IOException {
         start(32);
         registerLarge(1, 200_000);
-        byte[] request = json("/eureka/apps/LARGE/large-0");
+        byte[] request = HttpConnection.get("/eureka/apps/LARGE/large-0");
         for (int i = 0; i < 20; i++) {
             HttpConnection connection = askWithoutReading(false, request);
             for (int more = 0; more < 20; more++) {

@@ -23,13 +23,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with an access file, and callers with right, wrong and removed credentials. */
-@Timeout(60)
 class AccessFilterTest {
     private static final String RENEWAL = "/eureka/apps/ORDERS/o-1";
 

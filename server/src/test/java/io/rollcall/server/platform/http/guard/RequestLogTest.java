@@ -8,6 +8,7 @@ import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -30,7 +31,7 @@ class RequestLogTest {
     }
 
     @Test
-    void each_answer_is_logged_whoever_gives_it() throws IOException {
+    void each_answer_is_logged_whoever_gives_it() {
         try (LocalNode node = new LocalNode("log.requests=true")) {
             node.register("ORDERS", "o-1");
             node.put("/eureka/apps/ORDERS/o-1").expect(200);
@@ -43,15 +44,10 @@ class RequestLogTest {
             int page = node.get("/openapi.json").body().length;
             assertThat(nextLine()).isEqualTo("GET /openapi.json 200 " + page + "B MS 127.0.0.1 -");
 
-            try (HttpConnection connection = new HttpConnection(node.port())) {
-                connection.ask("GET //eureka/\u00fc?a=\"b HTTP/1.1\r\nHost: h\r\n\r\n");
-                assertThat(nextLine()).startsWith("GET //eureka/%").doesNotContain("\u00fc");
-            }
-            try (HttpConnection connection = new HttpConnection(node.port())) {
-                int refused = connection.ask("GET /x HTTP/1.1\r\n\r\n").status();
-                assertThat(refused).isEqualTo(400);
-                assertThat(nextLine()).startsWith("GET /x 400 ");
-            }
+            RawRequest.of("GET", "//eureka/\u00fc?a=\"b").sendTo(node);
+            assertThat(nextLine()).startsWith("GET //eureka/%").doesNotContain("\u00fc");
+            RawRequest.line("GET /x HTTP/1.1").sendTo(node).expect(400);
+            assertThat(nextLine()).startsWith("GET /x 400 ");
             assertThat(log.lines()).isEmpty();
         }
     }

@@ -4,19 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.WireMock;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TlsMock;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.http.HttpConnectTimeoutException;
@@ -37,8 +36,7 @@ class PeerHttpClientTest {
 
     private final ThreadLoop loop = new ThreadLoop("http-client");
     private final ExecutorService executor = Executors.newCachedThreadPool();
-    private final WireMockServer server =
-            new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
+    private final WireMockServer server = new WireMockServer(TlsMock.options());
 
     @AfterEach
     void close() {
@@ -106,19 +104,13 @@ class PeerHttpClientTest {
     }
 
     @Test
-    void a_process_that_accepts_a_request_and_does_not_answer_is_late() throws IOException {
-        try (ServerSocket hanging = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(causeAt(hanging.getLocalPort(), Duration.ofMillis(200))).isEqualTo(PeerHttpClient.Cause.LATE);
-        }
+    void a_process_that_accepts_a_request_and_does_not_answer_is_late() {
+        assertThat(causeAt(Ports.silent(), Duration.ofMillis(200))).isEqualTo(PeerHttpClient.Cause.LATE);
     }
 
     @Test
-    void a_closed_port_cuts_the_request() throws IOException {
-        // The socket does not listen, and keeps other processes from taking its port.
-        try (Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            assertThat(causeAt(closed.getLocalPort(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
-        }
+    void a_closed_port_cuts_the_request() {
+        assertThat(causeAt(Ports.refusing(), AMPLE)).isEqualTo(PeerHttpClient.Cause.CUT);
     }
 
     @Test

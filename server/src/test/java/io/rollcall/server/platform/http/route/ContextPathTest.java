@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
@@ -110,15 +110,20 @@ class ContextPathTest {
         List<Integer> ports = Ports.free(2);
         String toA = "peers=http://127.0.0.1:" + ports.get(0);
         String toB = "peers=http://127.0.0.1:" + ports.get(1) + "/registry/";
-        try (LocalNode a = LocalNode.inRealTime(BELOW_REGISTRY, secret, "name=a", "port=" + ports.get(0), toB);
-                LocalNode b = LocalNode.inRealTime(BELOW_REGISTRY, secret, "name=b", "port=" + ports.get(1), toA)) {
+        VirtualTime time = new VirtualTime();
+        try (LocalNode a = LocalNode.with(BELOW_REGISTRY, secret, "name=a", "port=" + ports.get(0), toB)
+                        .on(time)
+                        .start();
+                LocalNode b = LocalNode.with(BELOW_REGISTRY, secret, "name=b", "port=" + ports.get(1), toA)
+                        .on(time)
+                        .start()) {
             a.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "at-a"))
                     .expect(204);
             b.post("/registry/eureka/apps/SHOP", InstanceBody.up("SHOP", "at-b"))
                     .expect(204);
 
-            Eventually.until(() -> a.find("SHOP", "at-b") != null && b.find("SHOP", "at-a") != null);
-            Eventually.until(
+            time.passUntil(() -> a.find("SHOP", "at-b") != null && b.find("SHOP", "at-a") != null);
+            time.passUntil(
                     () -> a.json("/api/v1/cluster").at("/peers/0/link").asText().equals("UP"));
         }
     }

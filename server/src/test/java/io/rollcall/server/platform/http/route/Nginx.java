@@ -1,18 +1,14 @@
 package io.rollcall.server.platform.http.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestIdentity;
 import io.rollcall.testkit.TestProcess;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Runs nginx on loopback with the configuration of {@code docs/proxy.md}. Only addresses and files differ. */
 public final class Nginx implements AutoCloseable {
@@ -20,17 +16,7 @@ public final class Nginx implements AutoCloseable {
 
     /** Skips the test if nginx is not installed. */
     public static Path program() {
-        String path = Objects.requireNonNullElse(System.getenv("PATH"), "") + File.pathSeparator + "/usr/sbin";
-        Optional<Path> program = Pattern.compile(Pattern.quote(File.pathSeparator))
-                .splitAsStream(path)
-                .map(directory -> Path.of(directory, "nginx"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        if (program.isEmpty()) {
-            System.out.println("The tests with nginx are skipped (Debian: apt-get install nginx-light)");
-        }
-        assumeTrue(program.isPresent(), "no nginx; Debian: apt-get install nginx-light");
-        return program.orElseThrow();
+        return Needs.program("nginx", "apt-get install nginx-light");
     }
 
     public Nginx(Path folder, TestIdentity identity, int port, int nodePort) throws IOException {

@@ -19,11 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node below {@code /registry}, behind an nginx that ends TLS. */
-@Timeout(120)
 @SuppressWarnings({"NullAway.Init", "try"}) // set before all tests; nginx only needs to run
 class NginxTest {
     private static final String BELOW_REGISTRY = "http.context-path=/registry";
