@@ -39,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -311,11 +310,6 @@ public final class Node implements NodeContext, AutoCloseable {
     @Override
     public DeliveryTracker deliveries() {
         return deliveries;
-    }
-
-    @Override
-    public @Nullable AccessControl access() {
-        return http.access();
     }
 
     @Override

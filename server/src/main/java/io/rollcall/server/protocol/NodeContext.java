@@ -44,8 +44,9 @@ public interface NodeContext extends NodeState {
     DeliveryTracker deliveries();
 
     /** Null on a node without an access file. */
-    @Nullable
-    AccessControl access();
+    default @Nullable AccessControl access() {
+        return http().access();
+    }
 
     TlsFiles tls();
 

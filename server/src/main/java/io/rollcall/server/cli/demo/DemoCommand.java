@@ -5,6 +5,7 @@ import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.GivenSettings;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;
+import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.node.Node;
 import io.rollcall.server.node.WarmUp;
 import io.rollcall.server.platform.config.Config;
@@ -111,7 +112,7 @@ public final class DemoCommand extends SettingsCommand {
     private static int runNode(Config config, PrintWriter out) {
         Node node = NodeProcess.start(config, WarmUp.NONE);
         Demo demo = create(node, Demo.Share.ALL);
-        String url = NodeProcess.url(config, node.port());
+        String url = HttpAddress.url(config, node.port()) + "/";
         if (config.isLoopback()) {
             awaitReady(url, out);
         }

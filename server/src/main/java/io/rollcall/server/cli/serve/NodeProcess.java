@@ -89,13 +89,8 @@ public final class NodeProcess {
         return 0;
     }
 
-    /** The URL of the node, with a slash at its end. */
-    public static String url(Config config, int port) {
-        return HttpAddress.url(config, port) + "/";
-    }
-
     public static void greet(Config config, int port, PrintWriter out) {
-        String page = url(config, port).replaceFirst("/$", config.get(Keys.CONTEXT_PATH) + "/");
+        String page = HttpAddress.url(config, port) + config.get(Keys.CONTEXT_PATH) + "/";
         out.println("Rollcall page:   " + page);
         out.println("Eureka clients:  " + page + "eureka/");
         out.println(protection(config));

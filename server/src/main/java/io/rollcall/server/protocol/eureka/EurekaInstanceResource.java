@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.HttpCallers;
@@ -17,7 +17,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
@@ -26,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
-import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for the lease, the status and the metadata of one instance. */
@@ -34,12 +32,8 @@ import org.jspecify.annotations.Nullable;
 public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
-    public Response get(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
-            @HeaderParam("Accept") @Nullable String accept) {
-        return Negotiation.instance(200, reader, registry.get(namespace.key(app, id)), accept);
+    public Response get(@Context InstanceRequest asked, @HeaderParam("Accept") @Nullable String accept) {
+        return Negotiation.instance(200, reader, registry.get(asked.key()), accept);
     }
 
     @PUT
@@ -50,18 +44,15 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             immediate = true,
             fastPath = FastRenewals.class)
     public Response renew(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
             @QueryParam("overriddenstatus") @Nullable String overridden,
-            @HeaderParam("Accept") @Nullable String accept,
-            @Context Request request) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
+            @HeaderParam("Accept") @Nullable String accept) {
+        Caller caller = HttpCallers.of(registry, asked.head());
         // Clients send any text here, also none. The registry uses the value only if a Eureka server sends it.
         InstanceStatus claimed =
                 overridden == null ? null : InstanceStatus.exact(overridden).orElse(null);
-        Outcome outcome = registry.renew(namespace.key(app, id), Parameters.dirty(dirty), claimed, caller);
+        Outcome outcome = registry.renew(asked.key(), Parameters.dirty(dirty), claimed, caller);
         if (outcome instanceof Outcome.Conflict newer) {
             return Negotiation.instance(409, reader, newer.held(), accept);
         }
@@ -75,60 +66,45 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
             pool = WorkerPool.RENEWALS,
             immediate = true,
             fastPath = FastCancels.class)
-    public CompletionStage<Response> cancel(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
-            @Context Request request) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
-        return apply(new Change.Cancel(namespace.key(app, id)), caller);
+    public CompletionStage<Response> cancel(@Context InstanceRequest asked) {
+        Caller caller = HttpCallers.of(registry, asked.head());
+        return apply(new Change.Cancel(asked.key()), caller);
     }
 
     @PUT
     @Path("status")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> setStatus(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam("value") @Nullable String value,
-            @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
-            @Context Request request) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
+            @QueryParam("lastDirtyTimestamp") @Nullable String dirty) {
+        Caller caller = HttpCallers.of(registry, asked.head());
         InstanceStatus status = Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return apply(new Change.SetStatus(namespace.key(app, id), status, stamp), caller);
+        return apply(new Change.SetStatus(asked.key(), status, stamp), caller);
     }
 
     @DELETE
     @Path("status")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
     public CompletionStage<Response> clearStatus(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam("value") @Nullable String value,
-            @QueryParam("lastDirtyTimestamp") @Nullable String dirty,
-            @Context Request request) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
+            @QueryParam("lastDirtyTimestamp") @Nullable String dirty) {
+        Caller caller = HttpCallers.of(registry, asked.head());
         InstanceStatus status = value == null ? InstanceStatus.UNKNOWN : Parameters.status("value", value);
         OptionalLong stamp = Parameters.dirty(dirty);
-        return apply(new Change.ClearStatus(namespace.key(app, id), status, stamp), caller);
+        return apply(new Change.ClearStatus(asked.key(), status, stamp), caller);
     }
 
     @PUT
     @Path("metadata")
     @RoutePolicy(role = Role.REGISTER, replicated = true, pool = WorkerPool.RENEWALS, immediate = true)
-    public CompletionStage<Response> putMetadata(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
-            @Context UriInfo uri,
-            @Context Request request) {
-        Caller caller = HttpCallers.of(registry, request.getRequest());
+    public CompletionStage<Response> putMetadata(@Context InstanceRequest asked, @Context UriInfo uri) {
+        Caller caller = HttpCallers.of(registry, asked.head());
         Map<String, String> pairs = new LinkedHashMap<>();
         uri.getQueryParameters().forEach((name, values) -> pairs.put(name, values.get(0)));
-        return apply(new Change.PutMetadata(namespace.key(app, id), pairs), caller);
+        return apply(new Change.PutMetadata(asked.key(), pairs), caller);
     }
 
     private CompletionStage<Response> apply(Change change, Caller caller) {

@@ -3,10 +3,10 @@ package io.rollcall.server.protocol.v1;
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
+import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
@@ -16,7 +16,6 @@ import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -33,14 +32,10 @@ import org.glassfish.grizzly.http.server.Request;
 public record HistoryResource(InstanceHistory history, String node) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
-    public Response events(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
-            @Context Request request) {
-        InstanceKey key = namespace.key(app, id);
+    public Response events(@Context InstanceRequest asked) {
+        InstanceKey key = asked.key();
         return response(
-                history.of(key).stream().map(event -> new EventOf(key, event)).toList(), request);
+                history.of(key).stream().map(event -> new EventOf(key, event)).toList(), asked.request());
     }
 
     Response response(List<EventOf> events, Request request) {

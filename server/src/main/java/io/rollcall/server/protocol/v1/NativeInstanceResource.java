@@ -9,6 +9,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.HttpCallers;
@@ -30,7 +31,6 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
@@ -40,7 +40,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** The native API for one instance. The ETag of a persistent entry is its version. */
@@ -54,13 +53,11 @@ public record NativeInstanceResource(
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public CompletionStage<Response> get(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @QueryParam("consistent") @Nullable String consistent,
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch) {
-        InstanceKey key = namespace.key(app, id);
+        InstanceKey key = asked.key();
         Optional<Mode> mode = Optional.ofNullable(Parameters.mode(ephemeral));
         if (!Parameters.flag("consistent", consistent).orElse(false)) {
             return CompletableFuture.completedFuture(responses.response(key, mode, ifNoneMatch));
@@ -80,74 +77,61 @@ public record NativeInstanceResource(
     @PUT
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> put(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
             @HeaderParam("If-Match") @Nullable String ifMatch,
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch,
-            @Context Request request,
             byte[] body) {
-        InstanceKey named = new InstanceKey(app, id);
+        InstanceKey named = new InstanceKey(asked.app(), asked.id());
         Precondition precondition = EntityTags.precondition(ifMatch, ifNoneMatch);
-        RequestBodies.requireJson(request);
+        RequestBodies.requireJson(asked.request());
         RegisteredInstance incoming =
-                EurekaJson.readRegistration(RequestBodies.document(request, body), named, wall.millis());
+                EurekaJson.readRegistration(RequestBodies.document(asked.request(), body), named, wall.millis());
         if (!incoming.key().equals(named)) {
             throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + named);
         }
-        Admission.audit(request.getRequest(), named::toString);
+        Admission.audit(asked.head(), named::toString);
         RegisteredInstance stored =
-                new RegisteredInstance(namespace.stored(incoming.instance()), incoming.registration());
-        return answer(new Change.Register(stored, Parameters.mode(ephemeral), precondition), request);
+                new RegisteredInstance(asked.namespace().stored(incoming.instance()), incoming.registration());
+        return answer(new Change.Register(stored, Parameters.mode(ephemeral), precondition), asked);
     }
 
     @DELETE
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> delete(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch,
-            @Context Request request) {
-        InstanceKey key = namespace.key(app, id);
+            @HeaderParam("If-Match") @Nullable String ifMatch) {
+        InstanceKey key = asked.key();
         return answer(
-                new Change.Cancel(key, Parameters.mode(ephemeral), EntityTags.precondition(ifMatch, null)), request);
+                new Change.Cancel(key, Parameters.mode(ephemeral), EntityTags.precondition(ifMatch, null)), asked);
     }
 
     @PUT
     @Path("override")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> setOverride(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam("status") @Nullable String status,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch,
-            @Context Request request) {
-        InstanceKey key = namespace.key(app, id);
+            @HeaderParam("If-Match") @Nullable String ifMatch) {
+        InstanceKey key = asked.key();
         InstanceStatus value = Parameters.status("status", status);
         Precondition precondition = EntityTags.precondition(ifMatch, null);
-        return answer(
-                new Change.SetStatus(key, value, NO_TIMESTAMP, Parameters.mode(ephemeral), precondition), request);
+        return answer(new Change.SetStatus(key, value, NO_TIMESTAMP, Parameters.mode(ephemeral), precondition), asked);
     }
 
     @DELETE
     @Path("override")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, immediate = true)
     public CompletionStage<Response> clearOverride(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @HeaderParam("If-Match") @Nullable String ifMatch,
-            @Context Request request) {
-        InstanceKey key = namespace.key(app, id);
+            @HeaderParam("If-Match") @Nullable String ifMatch) {
+        InstanceKey key = asked.key();
         Precondition precondition = EntityTags.precondition(ifMatch, null);
         Mode mode = Parameters.mode(ephemeral);
-        return answer(new Change.ClearStatus(key, InstanceStatus.UNKNOWN, NO_TIMESTAMP, mode, precondition), request);
+        return answer(new Change.ClearStatus(key, InstanceStatus.UNKNOWN, NO_TIMESTAMP, mode, precondition), asked);
     }
 
     /** Takes the instance out of service, and answers when all watchers know it or the wait is over. */
@@ -155,20 +139,17 @@ public record NativeInstanceResource(
     @Path("drain")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> drain(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
+            @Context InstanceRequest asked,
             @QueryParam("wait") @Nullable String wait,
-            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @Context Request request) {
-        InstanceKey key = namespace.key(app, id);
+            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
+        InstanceKey key = asked.key();
         Duration atMost = Parameters.wait(wait, DEFAULT_DRAIN, LONGEST_DRAIN);
         Change change = new Change.SetStatus(
                 key, InstanceStatus.OUT_OF_SERVICE, NO_TIMESTAMP, Parameters.mode(ephemeral), Precondition.NONE);
-        return apply(change, request).thenCompose(outcome -> {
+        return apply(change, asked).thenCompose(outcome -> {
             long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
             return outcome.isSuccess()
-                    ? drains.begin(namespace, seq, atMost)
+                    ? drains.begin(asked.namespace(), seq, atMost)
                             .thenApply(DrainDocument::of)
                             .thenApply(Documents::response)
                     : CompletableFuture.completedFuture(response(outcome));
@@ -179,28 +160,24 @@ public record NativeInstanceResource(
     @Path("mode")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
     public CompletionStage<Response> mode(
-            @Context Namespace namespace,
-            @PathParam("app") String app,
-            @PathParam("id") String id,
-            @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral,
-            @Context Request request) {
+            @Context InstanceRequest asked, @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
         Mode mode = Parameters.mode(ephemeral);
         if (mode == null) {
             throw ProblemException.badRequest("say which mode it is to have: ephemeral=true or ephemeral=false");
         }
-        InstanceKey key = namespace.key(app, id);
+        InstanceKey key = asked.key();
         if (mode == Mode.PERSISTENT) {
-            Admission.audit(request.getRequest(), Namespace.shown(key)::toString);
+            Admission.audit(asked.head(), Namespace.shown(key)::toString);
         }
-        return answer(new Change.SetMode(key, mode), request);
+        return answer(new Change.SetMode(key, mode), asked);
     }
 
-    private CompletionStage<Outcome> apply(Change change, Request request) {
-        return registry.apply(change, HttpCallers.client(request.getRequest())).settled();
+    private CompletionStage<Outcome> apply(Change change, InstanceRequest asked) {
+        return registry.apply(change, HttpCallers.client(asked.head())).settled();
     }
 
-    private CompletionStage<Response> answer(Change change, Request request) {
-        return apply(change, request).thenApply(NativeInstanceResource::response);
+    private CompletionStage<Response> answer(Change change, InstanceRequest asked) {
+        return apply(change, asked).thenApply(NativeInstanceResource::response);
     }
 
     private static Response response(Outcome outcome) {

@@ -5,6 +5,7 @@ import io.rollcall.server.platform.http.reply.AsyncResponses;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.ContextPath;
+import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.RouteHandler;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -135,20 +136,29 @@ public final class JerseyHandler implements Container, RouteHandler {
         }
     }
 
-    /** Injects Grizzly's request, its namespace, and the body, which has been read already. */
+    /** Injects Grizzly's request, its namespace, the instance in its path, and the body, which has been read already. */
     private static final class RequestParameter implements ValueParamProvider {
         @Override
         public @Nullable Function<ContainerRequest, ?> getValueProvider(Parameter parameter) {
             if (parameter.getRawType() == Request.class && parameter.isAnnotationPresent(Context.class)) {
-                return asked -> ((JerseyResponse) asked.getResponseWriter()).request();
+                return RequestParameter::request;
             }
             if (parameter.getRawType() == Namespace.class && parameter.isAnnotationPresent(Context.class)) {
-                return asked -> ContextPath.namespace(
-                        ((JerseyResponse) asked.getResponseWriter()).request().getRequest());
+                return asked -> ContextPath.namespace(request(asked).getRequest());
+            }
+            if (parameter.getRawType() == InstanceRequest.class && parameter.isAnnotationPresent(Context.class)) {
+                return asked -> {
+                    var path = asked.getUriInfo().getPathParameters();
+                    return new InstanceRequest(request(asked), path.getFirst("app"), path.getFirst("id"));
+                };
             }
             return parameter.getRawType() == byte[].class && parameter.getSource() == Parameter.Source.ENTITY
                     ? asked -> ((JerseyResponse) asked.getResponseWriter()).body()
                     : null;
+        }
+
+        private static Request request(ContainerRequest asked) {
+            return ((JerseyResponse) asked.getResponseWriter()).request();
         }
 
         @Override
