@@ -13,6 +13,7 @@ final class BadHeads {
     private static final byte[] SECOND = BadRequest.register("second").bytes();
 
     private static final RawRequest JSON = BadRequest.post("application/json");
+    private static final RawRequest CHUNKED = JSON.header("Transfer-Encoding", "chunked");
 
     private BadHeads() {}
 
@@ -86,11 +87,9 @@ final class BadHeads {
         for (char c : new char[] {0, 1, 0x0b, '\r', 0x1b, 0x7f}) {
             rows.addSmuggling("a value with U+" + (int) c, plain.header("X", "a" + c + "b"));
         }
+        RawRequest instance = RawRequest.of("GET", BadRequest.KEPT);
         for (String accept : List.of(";;;,,///", "image/*;q=x", "application/json;q")) {
-            rows.add(
-                    400,
-                    "Accept: " + accept,
-                    RawRequest.of("GET", BadRequest.KEPT).header("Accept", accept));
+            rows.add(400, "Accept: " + accept, instance.header("Accept", accept));
         }
         for (String accept : List.of("text/html", "image/png", "nothing/at-all;q=0.1")) {
             rows.add(406, "Accept: " + accept, plain.header("Accept", accept));
@@ -104,13 +103,12 @@ final class BadHeads {
 
     private static void addTwoLengths(BadRequests rows) {
         String length = Integer.toString(BODY.length);
+        RawRequest renewal = RawRequest.of("PUT", BadRequest.KEPT);
         RawRequest sized = JSON.header("Content-Length", length);
         addTwo(rows, "Content-Length and Transfer-Encoding", sized.header("Transfer-Encoding", "chunked"));
-        rows.addSmuggling(
-                "Transfer-Encoding and Content-Length",
-                JSON.header("Transfer-Encoding", "chunked")
-                        .header("Content-Length", "5")
-                        .framed(concat(chunk("5", "\r\n", "\r\n0\r\n\r\n"), SECOND)));
+        byte[] hidden = concat(chunk("5", "\r\n", "\r\n0\r\n\r\n"), SECOND);
+        RawRequest both = CHUNKED.header("Content-Length", "5");
+        rows.addSmuggling("Transfer-Encoding and Content-Length", both.framed(hidden));
         addTwo(rows, "two equal Content-Lengths", sized.header("Content-Length", length));
         addTwo(rows, "two Content-Lengths", sized.header("Content-Length", "3"));
         for (String odd : List.of(
@@ -135,15 +133,12 @@ final class BadHeads {
                 "\"chunked\"",
                 "\u000bchunked")) {
             addTwo(rows, "Transfer-Encoding: " + odd, JSON.header("Transfer-Encoding", odd));
-            addTwo(
-                    rows,
-                    "a renewal with Transfer-Encoding: " + odd,
-                    RawRequest.of("PUT", BadRequest.KEPT).header("Transfer-Encoding", odd));
+            addTwo(rows, "a renewal with Transfer-Encoding: " + odd, renewal.header("Transfer-Encoding", odd));
         }
         addTwo(
                 rows,
                 "Transfer-Encoding twice",
-                JSON.header("Transfer-Encoding", "chunked").header("Transfer-Encoding", "identity"));
+                CHUNKED.header("Transfer-Encoding", "identity"));
         addTwo(rows, "a space before the colon of Transfer-Encoding", sized.raw("Transfer-Encoding : chunked\r\n"));
         rows.addSmuggling(
                 "Transfer-Encoding in HTTP/1.0",
@@ -188,12 +183,12 @@ final class BadHeads {
         addChunks(rows, "trailers that end in a line feed", chunk(size, "\r\n", "\r\n0\r\nX: a\r\n\n"));
         rows.addSmuggling(
                 "a trailer of 20,000 bytes",
-                JSON.header("Transfer-Encoding", "chunked")
+                CHUNKED
                         .framed(chunk(size, "\r\n", "\r\n0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n")));
     }
 
     private static void addChunks(BadRequests rows, String name, byte[] bytes) {
-        rows.addSmuggling(name, JSON.header("Transfer-Encoding", "chunked").framed(concat(bytes, SECOND)));
+        rows.addSmuggling(name, CHUNKED.framed(concat(bytes, SECOND)));
     }
 
     private static byte[] chunk(String size, String lineBreak, String end) {

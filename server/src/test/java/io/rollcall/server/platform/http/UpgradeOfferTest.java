@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 class UpgradeOfferTest {
     @Test
     void a_body_after_an_upgrade_header_is_read_and_the_connection_stays_usable() throws IOException {
-        try (LocalNode node = new LocalNode()) {
-            node.register("ORDERS", "o-1");
-            try (HttpConnection connection = new HttpConnection(node.port())) {
+        try (LocalNode node = new LocalNode();
+ HttpConnection connection = new HttpConnection(node.port())) {
+ node.register("ORDERS", "o-1");
                 String body = "{\"renewals\":[{\"app\":\"ORDERS\",\"id\":\"o-1\"}]}";
                 RawRequest renewal = RawRequest.json("POST", "/api/v1/renewals", body)
                         .header("Connection", "Upgrade, HTTP2-Settings")
@@ -28,7 +28,6 @@ class UpgradeOfferTest {
                 assertThat(renewed.mediaType()).isEqualTo("application/json");
                 assertThat(renewed.text()).isEqualTo("{\"results\":[{\"status\":200}]}");
                 assertThat(connection.read().text()).isEqualTo("{\"status\":\"UP\"}");
-            }
-        }
+ }
     }
 }

@@ -52,16 +52,12 @@ class ToleratedRequestsTest {
         return request.sendTo(node);
     }
 
-    private HttpAnswer sendBody(String method, String path, InstanceBody body) {
-        return RawRequest.json(method, path, body).sendTo(node);
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {"//eureka", "///eureka/v2", "/eureka/", "/eureka/v2%20", "/eureka%20", "/eureka/%20", "//v2//"})
     void a_base_url_with_extra_slashes_or_blanks_works_from_registration_to_cancel(String base) {
         String one = base + "/apps/ORDERS/new";
-        sendBody("POST", base + "/apps/ORDERS", InstanceBody.up("ORDERS", "new"))
+        node.post(base + "/apps/ORDERS", InstanceBody.up("ORDERS", "new"))
                 .expect(204);
         send("PUT " + one).expect(200);
         send("GET " + one).expect(200);
@@ -83,7 +79,7 @@ class ToleratedRequestsTest {
         InstanceBody body = InstanceBody.up("ORDERS", "DOM\\host:orders:80");
         String one = "/eureka/apps/ORDERS/" + id;
         String own = "/api/v1/instances/ORDERS/" + id;
-        sendBody("POST", "/eureka/apps/ORDERS", body).expect(204);
+        node.post("/eureka/apps/ORDERS", body).expect(204);
         for (String line : List.of(
                 "PUT " + one + "?status=UP",
                 "GET " + one,
@@ -97,7 +93,7 @@ class ToleratedRequestsTest {
         }
         send("PUT " + own + "/override?status=DOWN").expect(204);
         send("DELETE " + own + "/override").expect(204);
-        sendBody("PUT", own, body).expect(204);
+        RawRequest.json("PUT", own, body).sendTo(node).expect(204);
         send("DELETE " + one).expect(200);
     }
 

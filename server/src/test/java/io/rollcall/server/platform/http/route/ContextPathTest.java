@@ -50,11 +50,9 @@ class ContextPathTest {
     void routes_and_their_fast_paths_answer_below_the_prefix_and_at_the_root(String prefix) {
         try (LocalNode node = new LocalNode("http.context-path=" + prefix)) {
             for (String root : List.of(prefix, "")) {
-                RawRequest.json("POST", root + "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
-                        .sendTo(node)
+                node.post(root + "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
                         .expect(204);
-                RawRequest.of("PUT", root + "/eureka/apps/SHOP/s-1")
-                        .sendTo(node)
+                node.put(root + "/eureka/apps/SHOP/s-1")
                         .expect(200);
                 assertThat(node.get("/" + root + "//eureka/v2/apps").expect(200).text())
                         .contains("s-1");
