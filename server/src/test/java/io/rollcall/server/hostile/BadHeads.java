@@ -135,10 +135,7 @@ final class BadHeads {
             addTwo(rows, "Transfer-Encoding: " + odd, JSON.header("Transfer-Encoding", odd));
             addTwo(rows, "a renewal with Transfer-Encoding: " + odd, renewal.header("Transfer-Encoding", odd));
         }
-        addTwo(
-                rows,
-                "Transfer-Encoding twice",
-                CHUNKED.header("Transfer-Encoding", "identity"));
+        addTwo(rows, "Transfer-Encoding twice", CHUNKED.header("Transfer-Encoding", "identity"));
         addTwo(rows, "a space before the colon of Transfer-Encoding", sized.raw("Transfer-Encoding : chunked\r\n"));
         rows.addSmuggling(
                 "Transfer-Encoding in HTTP/1.0",
@@ -183,8 +180,7 @@ final class BadHeads {
         addChunks(rows, "trailers that end in a line feed", chunk(size, "\r\n", "\r\n0\r\nX: a\r\n\n"));
         rows.addSmuggling(
                 "a trailer of 20,000 bytes",
-                CHUNKED
-                        .framed(chunk(size, "\r\n", "\r\n0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n")));
+                CHUNKED.framed(chunk(size, "\r\n", "\r\n0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n")));
     }
 
     private static void addChunks(BadRequests rows, String name, byte[] bytes) {

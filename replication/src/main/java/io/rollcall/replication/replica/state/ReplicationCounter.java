@@ -105,8 +105,11 @@ public enum ReplicationCounter {
     /** A write replaced an older one that was still waiting in an outbox. */
     COALESCED;
 
+    private final String label =
+            name().toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("-", ".");
+
     /** The name in metrics and reports, such as {@code takeover.dead}. */
     public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-').replaceFirst("-", ".");
+        return label;
     }
 }

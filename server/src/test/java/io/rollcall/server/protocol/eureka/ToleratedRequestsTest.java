@@ -57,8 +57,7 @@ class ToleratedRequestsTest {
             strings = {"//eureka", "///eureka/v2", "/eureka/", "/eureka/v2%20", "/eureka%20", "/eureka/%20", "//v2//"})
     void a_base_url_with_extra_slashes_or_blanks_works_from_registration_to_cancel(String base) {
         String one = base + "/apps/ORDERS/new";
-        node.post(base + "/apps/ORDERS", InstanceBody.up("ORDERS", "new"))
-                .expect(204);
+        node.post(base + "/apps/ORDERS", InstanceBody.up("ORDERS", "new")).expect(204);
         send("PUT " + one).expect(200);
         send("GET " + one).expect(200);
         send("GET " + base + "/apps/delta", "Accept: application/json").expect(200);

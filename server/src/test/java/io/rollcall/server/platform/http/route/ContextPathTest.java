@@ -12,7 +12,6 @@ import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
-import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Files;
@@ -52,8 +51,7 @@ class ContextPathTest {
             for (String root : List.of(prefix, "")) {
                 node.post(root + "/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
                         .expect(204);
-                node.put(root + "/eureka/apps/SHOP/s-1")
-                        .expect(200);
+                node.put(root + "/eureka/apps/SHOP/s-1").expect(200);
                 assertThat(node.get("/" + root + "//eureka/v2/apps").expect(200).text())
                         .contains("s-1");
                 node.get(root + "/api/v1/version").expect(200);
