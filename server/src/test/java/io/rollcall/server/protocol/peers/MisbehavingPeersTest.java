@@ -167,6 +167,22 @@ class MisbehavingPeersTest {
     }
 
     @Test
+    void a_slow_answer_times_out_even_without_a_long_pause() {
+        usualAnswer = new CompletableFuture<>();
+        try (Wiretap link = new Wiretap(server.port())) {
+            CompletableFuture<PeerReply> reply = almostTimeOut(link.port());
+            link.heardBack();
+            link.changeBack(text -> "HTTP/1.1 200 OK\r\nContent-Length: 5000\r\n\r\nx");
+            usualAnswer.complete(bytes("yes"));
+            Eventually.until("the answer begins", () -> !link.heardBack().isEmpty());
+
+            sender.time.pass(Duration.ofMillis(1));
+
+            Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
+        }
+    }
+
+    @Test
     void a_slow_answer_within_the_timeout_is_accepted() {
         usualAnswer = new CompletableFuture<>();
         CompletableFuture<PeerReply> reply = almostTimeOut(server.port());

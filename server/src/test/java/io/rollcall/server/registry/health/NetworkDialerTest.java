@@ -162,6 +162,23 @@ class NetworkDialerTest {
     }
 
     @Test
+    void a_head_that_arrives_too_slowly_times_out() throws IOException {
+        try (ServerSocket listener = new ServerSocket(0, 1, DialerRig.loopback())) {
+            CompletableFuture<CheckResult> result = rig.begin(http(listener.getLocalPort(), "/"));
+            try (Socket dripping = listener.accept()) {
+                assertThat(dripping.getInputStream().read()).isEqualTo('G');
+                for (String part : List.of("HTTP/1.1 200 OK\r\n", "X: ", "y", "y")) {
+                    assertThat(result).isNotDone();
+                    dripping.getOutputStream().write(part.getBytes(StandardCharsets.US_ASCII));
+                    rig.pass(DialerRig.TIMEOUT.dividedBy(4));
+                }
+
+                assertBad(DialerRig.await(result), "it sent no complete answer within 800 ms");
+            }
+        }
+    }
+
+    @Test
     void an_unfinished_body_is_not_read() throws IOException {
         try (OddServer slow = OddServer.sending("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nx")) {
             assertThat(rig.dial(http(slow.port(), "/"))).isEqualTo(CheckResult.good("answers 200"));
