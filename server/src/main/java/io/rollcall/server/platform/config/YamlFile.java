@@ -16,17 +16,30 @@ import org.jspecify.annotations.Nullable;
  * Reads a configuration file in YAML. It reads single tokens because the type of the key decides what a value means:
  * YAML reads {@code 010} as the number 8, but a name keeps its three digits.
  */
-record YamlFile(KeyTable keys, YAMLParser parser, String source, Map<String, RawValue> found, List<String> warnings) {
+final class YamlFile {
     private static final YAMLFactory YAML = YAMLFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
             .build();
 
+    private final KeyTable keys;
+    private final YAMLParser parser;
+    private final String source;
+    private final List<String> warnings;
+    private final Map<String, RawValue> found = new LinkedHashMap<>();
+
+    private YamlFile(KeyTable keys, YAMLParser parser, String source, List<String> warnings) {
+        this.keys = keys;
+        this.parser = parser;
+        this.source = source;
+        this.warnings = warnings;
+    }
+
     /** Returns the values by key name, and adds a warning for each ignored part. */
     static Map<String, RawValue> read(KeyTable keys, String text, String source, List<String> warnings)
             throws IOException {
         try (YAMLParser parser = YAML.createParser(text)) {
-            YamlFile file = new YamlFile(keys, parser, source, new LinkedHashMap<>(), warnings);
+            YamlFile file = new YamlFile(keys, parser, source, warnings);
             JsonToken root = parser.nextToken();
             if (root == JsonToken.START_OBJECT) {
                 file.mapping("");

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  * which stays: the file itself is replaced, and a lock on it would be lost. There is no lock if this user may not write
  * to that folder.
  */
-public record UpdateLock(@Nullable FileChannel channel) implements Closeable {
+public final class UpdateLock implements Closeable {
+    private final @Nullable FileChannel channel;
+
+    private UpdateLock(@Nullable FileChannel channel) {
+        this.channel = channel;
+    }
+
     /**
      * Waits until no other process holds the lock.
      *
