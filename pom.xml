@@ -92,6 +92,8 @@
     <!-- The last three flags keep JDK 25 from warning of Netty. -->
     <test.jvm.flags>${test.jvm.speed} ${test.jvm.keys} -Djava.awt.headless=true -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <test.forks>2</test.forks>
+    <!-- Ends a test that hangs. No test of the first level has a limit of its own. -->
+    <test.limit>10m</test.limit>
     <!-- The first level of tests. The profile `system` selects the second. -->
     <excludedGroups>system</excludedGroups>
     <!-- The output of a test class goes to target/*-reports/CLASS-output.txt. -->
@@ -285,7 +287,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} -Djunit.jupiter.execution.timeout.default=${test.limit}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- The same on every machine. -->
             <runOrder>alphabetical</runOrder>
@@ -664,6 +666,7 @@
       <properties>
         <groups>system</groups>
         <excludedGroups/>
+        <test.limit>1d</test.limit>
       </properties>
     </profile>
     <!-- mvn -DskipTests package: also the Eureka server that the benchmarks compare with. -->

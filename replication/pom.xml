@@ -10,6 +10,11 @@
   <artifactId>rollcall-replication</artifactId>
   <name>Rollcall replication</name>
 
+  <properties>
+    <!-- A simulator with many seeds runs for hours. -->
+    <test.limit>1d</test.limit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rollcall</groupId>
