@@ -33,7 +33,8 @@ class LostLeaderTest {
     }
 
     private void start() {
-        stores.start("n0");
+        // A leader steps down after a stall of twice this time, and these followers would never elect another.
+        stores.election(Duration.ofSeconds(2)).start("n0");
         stores.election(NEVER);
         stores.start("n1");
         stores.start("n2");
