@@ -119,6 +119,26 @@ class ArchitectureTest {
         }
     }
 
+    /** The check is coarse: it passes a class that has any system test. */
+    @Test
+    void no_test_of_the_first_level_waits_a_fixed_time_or_has_a_time_limit_of_its_own() throws IOException {
+        Pattern realTime = Pattern.compile(
+                "[.](sleep|parkNanos|with\\w+Delay)[(]|Eventually[.]pass[(]|LocalNode[.]inRealTime|@Timeout[(]");
+        List<Path> tests = new ArrayList<>();
+        for (String module : List.of("client", "client/spring", "replication", "raft", "server", "benchmarks")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/test/java"))) {
+                files.filter(file -> file.toString().endsWith("Test.java")).forEach(tests::add);
+            }
+        }
+        assertThat(tests).hasSizeGreaterThan(300).allSatisfy(file -> {
+            String source = Files.readString(file);
+            assertThat(source.contains("@Tag(\"system\")")
+                            || !realTime.matcher(source).find())
+                    .as("%s keeps to the rules of docs/testing.md", file)
+                    .isTrue();
+        });
+    }
+
     @Test
     void all_modules_are_looked_at() {
         assertThat(CODE.contain("io.rollcall.client.loop.ThreadLoop")).isTrue();

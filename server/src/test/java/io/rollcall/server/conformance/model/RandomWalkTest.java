@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.RawHttp;
 import io.rollcall.server.conformance.ServerUnderTest;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Compares random histories with {@link ReferenceModel}. {@code -Dseeds=2000} runs more histories, {@code -Dseed=17}
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class RandomWalkTest {
 
     @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS) // for many seeds
     void random_histories_match_the_model() {
         Long single = Long.getLong("seed");
         if (single != null) {
