@@ -30,7 +30,6 @@ final class KeyWriter implements Runnable {
 
     private int written;
     private long acknowledged;
-    private long unknown;
     private volatile boolean over;
 
     KeyWriter(Processes processes, int number, long seed) {
@@ -80,7 +79,6 @@ final class KeyWriter implements Runnable {
                 held.acknowledged = value;
                 held.maybe.clear();
             } else {
-                unknown++;
                 held.maybe.add(value);
             }
         }
@@ -89,10 +87,6 @@ final class KeyWriter implements Runnable {
 
     synchronized long acknowledged() {
         return acknowledged;
-    }
-
-    synchronized long unknown() {
-        return unknown;
     }
 
     /** Waits for the write in flight and blocks further ones until {@link #goOn}. */

@@ -277,11 +277,6 @@ public final class FleetClient {
         return alive && nature.patient && machine == host;
     }
 
-    /** The node that answered it last, or that it calls next. */
-    Machine machine() {
-        return machine;
-    }
-
     public boolean isCancelled() {
         return cancelled;
     }

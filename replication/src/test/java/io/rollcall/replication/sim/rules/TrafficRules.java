@@ -32,7 +32,6 @@ public final class TrafficRules implements Wiretap {
     private final Map<NodeLife, Set<PullRequest>> pulling = new HashMap<>();
 
     private final Set<Delivery> delivered = new HashSet<>();
-    private long requests;
 
     private record Delivery(Dot dot, Machine to) {}
 
@@ -50,13 +49,8 @@ public final class TrafficRules implements Wiretap {
         this.readsBatches = readsBatches;
     }
 
-    public long requests() {
-        return requests;
-    }
-
     @Override
     public void sent(NodeLife sender, Machine to, PeerRequest.Kind kind, byte[] request) {
-        requests++;
         if (kind == PeerRequest.Kind.PULL) {
             // When the time for the first sync is over, its last pull may still be in flight.
             boolean first = sender.age().compareTo(FIRST_SYNC) < 0;

@@ -41,10 +41,6 @@ public final class WriteLog {
         }
     }
 
-    public int size() {
-        return byName.values().stream().mapToInt(List::size).sum();
-    }
-
     /** Returns the newest cancel of an instance, null if there was none. */
     @Nullable
     InstanceRecord newestCancel(InstanceKey key) {
