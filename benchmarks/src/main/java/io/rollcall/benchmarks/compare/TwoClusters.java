@@ -146,7 +146,7 @@ final class TwoClusters implements AutoCloseable {
     private void renewals() throws IOException, InterruptedException {
         Duration time = settings.window().multipliedBy(2);
         Supplier<Request> renewals = Load.inTurns(Request.renewals(FLEET));
-        PerSide<Double> atRest = new PerSide<>(atRest(clusters.rollcall()), atRest(clusters.spring()));
+        PerSide<Double> atRest = new PerSide<>(leastAtRest(clusters.rollcall()), leastAtRest(clusters.spring()));
         String how = COSTED_RENEWALS_A_SECOND + " renewals a second at A for " + time.toSeconds() + " s";
         rounds(
                 List.of(
@@ -175,6 +175,16 @@ final class TwoClusters implements AutoCloseable {
                         (cluster.carried().getAsLong() - carried) / thousands
                     };
                 });
+    }
+
+    /** The JIT compiler may work in one window, and cost more there than the renewals that are measured. */
+    private double leastAtRest(ThreeNodeCluster cluster) throws IOException {
+        double least = Double.MAX_VALUE;
+        for (int window = 0; window < 3; window++) {
+            renewIfDue();
+            least = Math.min(least, atRest(cluster));
+        }
+        return least;
     }
 
     /** Processor time of an idle cluster in milliseconds a second. */
