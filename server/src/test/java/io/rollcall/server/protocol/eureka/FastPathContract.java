@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
+import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import java.io.EOFException;
 import java.io.IOException;
@@ -82,7 +83,11 @@ abstract class FastPathContract {
                 connection.send(piece);
             }
             for (int i = 0; i < answers; i++) {
-                all.append(connection.read(pieces[0].startsWith("HEAD")).timeless());
+                HttpAnswer answer = connection.read(pieces[0].startsWith("HEAD"));
+                all.append(answer.timeless());
+                if (answer.status() == 100) {
+                    all.append(connection.read().timeless());
+                }
             }
             connection.send(last);
             all.append(connection.read().timeless()).append(connection.rest());
