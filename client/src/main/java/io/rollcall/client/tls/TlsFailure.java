@@ -3,11 +3,22 @@ package io.rollcall.client.tls;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why no TLS connection was made. */
 public final class TlsFailure {
     private TlsFailure() {}
+
+    /** Finds the failure of TLS among the causes. Java's HTTP client sometimes wraps it in a plain IOException. */
+    public static @Nullable SSLException find(@Nullable Throwable failure) {
+        for (@Nullable Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SSLException tls) {
+                return tls;
+            }
+        }
+        return null;
+    }
 
     /** Returns a clause about the server, such as "its certificate has ended". */
     public static String explain(Throwable failure) {

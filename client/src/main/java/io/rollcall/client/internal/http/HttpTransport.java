@@ -118,8 +118,9 @@ public record HttpTransport(
         }
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof SSLException) {
-            return TlsFailure.explain(cause);
+        SSLException tls = TlsFailure.find(cause);
+        if (tls != null) {
+            return TlsFailure.explain(tls);
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.toString();
     }

@@ -140,8 +140,9 @@ public final class RegistryHttp {
         if (cause instanceof ConnectException) {
             return "cannot connect to " + address + ": does it run, and is its port right?";
         }
-        if (cause instanceof SSLException) {
-            String why = TlsFailure.explain(cause);
+        SSLException tls = TlsFailure.find(cause);
+        if (tls != null) {
+            String why = TlsFailure.explain(tls);
             return "cannot speak TLS with " + address + ": " + why
                     + (why.endsWith("?") ? "" : ". --trusted-file names the CA of your own certificates");
         }

@@ -135,8 +135,9 @@ public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
         if (cause instanceof ConnectException) {
             return "cannot connect: does the node run, and is its address right?";
         }
-        if (cause instanceof SSLException) {
-            return TlsFailure.explain(cause);
+        SSLException tls = TlsFailure.find(cause);
+        if (tls != null) {
+            return TlsFailure.explain(tls);
         }
         if (cause == null) {
             return "no answer";

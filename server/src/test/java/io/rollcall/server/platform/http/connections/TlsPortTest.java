@@ -127,9 +127,9 @@ class TlsPortTest {
     void a_tls_client_learns_at_once_that_a_port_speaks_plain_http() {
         try (LocalNode plain = new LocalNode()) {
             assertThatThrownBy(() -> authority.at(plain.port()).get("/eureka/apps"))
-                    .cause()
-                    .isInstanceOfSatisfying(SSLException.class, failed -> assertThat(TlsFailure.explain(failed))
-                            .isEqualTo("it speaks no TLS there: is it http in place of https?"));
+                    .hasRootCauseInstanceOf(SSLException.class)
+                    .extracting(TlsFailure::explain)
+                    .isEqualTo("it speaks no TLS there: is it http in place of https?");
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,15 @@ class PeerHttpClientTest {
 
         assertThat(((PeerHttpClient.Failure) post(server.port(), AMPLE)).why())
                 .isEqualTo("no answer before it closed the connection: did it stop, or is it a port for https?");
+    }
+
+    @Test
+    void a_failure_of_tls_is_explained_also_when_the_jdk_wraps_it() {
+        IOException wrapped = new IOException(
+                "HTTP/1.1 header parser received no bytes",
+                new SSLException("Unrecognized SSL message, plaintext connection?"));
+
+        assertThat(PeerHttpClient.why(wrapped)).isEqualTo("it speaks no TLS there: is it http in place of https?");
     }
 
     private PeerHttpClient.Cause causeAt(int port, Duration within) {
