@@ -126,6 +126,12 @@ class ContractIT {
                     "spring.cloud.config.fail-fast=true",
                     "eureka.instance.lease-renewal-interval-in-seconds=1",
                     "spring.cloud.bootstrap.enabled=" + how.equals("bootstrap")));
+            if (!Difference.STARTER) {
+                // A refresh sets the Netflix client DOWN and then UP, and its replicator thread can write the DOWN back.
+                // Without that thread, the client registers when its heartbeat gets a 404.
+                settings.add("eureka.client.on-demand-update-status-change=false");
+                settings.add("eureka.client.initial-instance-info-replication-interval-seconds=3600");
+            }
             if (where.equals("url")) {
                 settings.add("spring.cloud.config.uri=http://localhost:" + server.port());
                 remote.put("eureka.client.serviceUrl.defaultZone", registry.url());
@@ -143,11 +149,9 @@ class ContractIT {
             remote.put("eureka.instance.lease-expiration-duration-in-seconds", "77");
             application.getBean(ContextRefresher.class).refresh();
 
-            // A refresh sets the Netflix client DOWN and then UP. Its replicator thread reads and writes the status
-            // meanwhile, so the client sometimes stays DOWN.
             Instance refreshed = rig.await(
                     name,
-                    instance -> (instance.status() == UP || !Difference.STARTER)
+                    instance -> instance.status() == UP
                             && "9".equals(instance.metadata().get("weight")));
             assertThat(refreshed.lease().durationSeconds()).isEqualTo(77);
         }

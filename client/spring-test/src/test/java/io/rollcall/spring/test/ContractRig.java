@@ -40,14 +40,17 @@ final class ContractRig implements AutoCloseable {
 
     /** Returns the usual settings of an application. A given one replaces the usual one with its name. */
     String[] settings(String name, String... given) {
+        List<String> usual = List.of(
+                "spring.application.name=" + name,
+                "server.port=0",
+                "eureka.instance.hostname=localhost",
+                URL + registry.url());
+        return replace(usual, given);
+    }
+
+    private static String[] replace(List<String> usual, String... given) {
         Map<String, String> byName = new LinkedHashMap<>();
-        Stream.concat(
-                        Stream.of(
-                                "spring.application.name=" + name,
-                                "server.port=0",
-                                "eureka.instance.hostname=localhost",
-                                URL + registry.url()),
-                        Stream.of(given))
+        Stream.concat(usual.stream(), Stream.of(given))
                 .forEach(setting -> byName.put(setting.substring(0, setting.indexOf('=')), setting));
         return byName.values().toArray(String[]::new);
     }
@@ -58,7 +61,7 @@ final class ContractRig implements AutoCloseable {
 
     ConfigurableApplicationContext startOnlyWith(Class<?> application, String... settings) {
         ConfigurableApplicationContext context = new SpringApplicationBuilder(application)
-                .run(Stream.concat(SHORT_INTERVALS.stream(), Stream.of(settings))
+                .run(Stream.of(replace(SHORT_INTERVALS, settings))
                         .map(setting -> "--" + setting)
                         .toArray(String[]::new));
         running.add(context);
