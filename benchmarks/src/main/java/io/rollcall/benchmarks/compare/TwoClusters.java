@@ -55,6 +55,8 @@ final class TwoClusters implements AutoCloseable {
         warmUp();
         awaitRest();
         visible();
+        // The rounds before have given the compilers of Eureka's nodes new work.
+        awaitRest();
         watched();
         renewals();
         if (!quick) {
