@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The result of a command that has ended. The command waits {@link Eventually#PATIENCE} for each connection and answer,
- * and its monotonic clock stands still unless the test moves it.
+ * does not pause between attempts, and its monotonic clock stands still unless the test moves it.
  */
 public record CommandRun(int code, String out, String err) {
     /** Runs a command in this process, with an empty environment. */
@@ -36,17 +36,12 @@ public record CommandRun(int code, String out, String err) {
 
     /** Runs a command in this process, with these environment variables. */
     public static CommandRun of(Map<String, String> environment, String... arguments) {
-        return run(environment, InstantSource.system(), () -> 0, pause -> Thread.sleep(pause.toMillis()), arguments);
+        return run(environment, InstantSource.system(), () -> 0, pause -> {}, arguments);
     }
 
     /** Runs a command at a node in virtual time, with the clock of that node. */
     public static CommandRun at(LocalNode node, String... arguments) {
         return run(Map.of("ROLLCALL_AT", node.url()), node.time, () -> 0, pause -> {}, arguments);
-    }
-
-    /** Runs a command that does not wait between its attempts. */
-    public static CommandRun withoutPauses(String... arguments) {
-        return onClock(() -> 0, pause -> {}, arguments);
     }
 
     /** Runs a command whose monotonic clock and pauses the test controls. */

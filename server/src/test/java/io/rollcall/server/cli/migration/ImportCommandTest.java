@@ -210,7 +210,7 @@ class ImportCommandTest {
                     .mapToObj(i -> shown(instance("ORDERS", "o-" + i)))
                     .toArray(RegisteredInstance[]::new));
 
-            CommandRun run = CommandRun.withoutPauses("import", "--from", old.url(), "--to", small.url())
+            CommandRun run = CommandRun.of("import", "--from", old.url(), "--to", small.url())
                     .expect(2);
 
             assertThat(run.err())
@@ -235,7 +235,7 @@ class ImportCommandTest {
                 .whenScenarioStateIs("ready")
                 .willReturn(aResponse().withStatus(204)));
 
-        CommandRun run = CommandRun.withoutPauses("import", "--from", old.url("/source/"), "--to", old.url());
+        CommandRun run = CommandRun.of("import", "--from", old.url("/source/"), "--to", old.url());
 
         old.mock.verify(2, postRequestedFor(urlEqualTo("/eureka/apps/ORDERS")));
         // This target accepts the registration but does not list the instance.
@@ -249,7 +249,7 @@ class ImportCommandTest {
         old.answers("/source/eureka/apps", ListingServer.json(Listings.json(shown(instance("ORDERS", "o")))));
         old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(401)));
 
-        CommandRun run = CommandRun.withoutPauses(
+        CommandRun run = CommandRun.of(
                         "import",
                         "--from",
                         old.url("/source/"),
@@ -269,11 +269,9 @@ class ImportCommandTest {
 
         String closed = "http://127.0.0.1:" + Ports.refusing() + "/";
 
-        CommandRun.withoutPauses("import", "--from", closed, "--to", node.url())
-                .expectFailure(2, "cannot connect to " + closed);
-        CommandRun.withoutPauses("import", "--from", old.url(), "--to", closed)
-                .expectFailure(2, "cannot connect to " + closed);
-        CommandRun.withoutPauses("import").expectFailure(2, "--from");
+        CommandRun.of("import", "--from", closed, "--to", node.url()).expectFailure(2, "cannot connect to " + closed);
+        CommandRun.of("import", "--from", old.url(), "--to", closed).expectFailure(2, "cannot connect to " + closed);
+        CommandRun.of("import").expectFailure(2, "--from");
     }
 
     @Test
