@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.demo;
 
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.files.PrivateFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,7 +9,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -181,25 +180,15 @@ public final class DemoCluster implements AutoCloseable {
                     node.process.destroyForcibly();
                 }
             }
+            // A node that ends on its own has deleted the secret.
             for (Path made : files) {
-                delete(made);
+                PrivateFile.delete(made);
             }
         } catch (InterruptedException interrupted) {
             nodes.forEach(node -> node.process.destroyForcibly());
             Thread.currentThread().interrupt();
         } catch (IOException kept) {
             log.warn("the files of the demo could not be removed: {}", kept.getMessage());
-        }
-    }
-
-    /** A node that ends on its own deletes the secret. */
-    private static void delete(Path made) throws IOException {
-        if (Files.exists(made)) {
-            try (Stream<Path> all = Files.walk(made)) {
-                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
         }
     }
 }

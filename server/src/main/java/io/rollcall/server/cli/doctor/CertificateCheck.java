@@ -1,7 +1,5 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.client.tls.PemFile;
-import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
@@ -45,8 +43,8 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
 
     /** Other nodes usually trust the same authority as this one, so they would refuse its certificate. */
     private void checkAuthority(Key<Optional<Path>> chain, Key<Optional<Path>> trusted, List<Finding> found) {
-        List<X509Certificate> own = certificates(chain);
-        List<X509Certificate> authorities = certificates(trusted);
+        List<X509Certificate> own = CertificateWarnings.inFile(config, chain);
+        List<X509Certificate> authorities = CertificateWarnings.inFile(config, trusted);
         if (own.isEmpty() || authorities.isEmpty()) {
             return;
         }
@@ -70,7 +68,7 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
     }
 
     private void checkRaftName(Member self, List<Finding> found) {
-        certificates(Keys.RAFT_CERTIFICATES_FILE).stream()
+        CertificateWarnings.inFile(config, Keys.RAFT_CERTIFICATES_FILE).stream()
                 .limit(1)
                 .map(CertificateNames::of)
                 .filter(names -> !names.include(self.host()))
@@ -78,15 +76,5 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
                         "raft.tls-certificates-file: the certificate " + names + ". It lacks " + self.host()
                                 + ", by which raft.members calls this member.",
                         renewal())));
-    }
-
-    /** Returns none if the file cannot be used, which {@link FileCheck} reports. */
-    private List<X509Certificate> certificates(Key<Optional<Path>> key) {
-        try {
-            Optional<Path> file = config.get(key);
-            return file.isPresent() ? PemFile.certificates(file.get()) : List.of();
-        } catch (UnusableFileException reported) {
-            return List.of();
-        }
     }
 }

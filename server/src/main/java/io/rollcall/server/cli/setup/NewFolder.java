@@ -10,9 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** A folder that appears with all its files or not at all: they are written to a temporary folder beside it. */
 public final class NewFolder implements AutoCloseable {
@@ -93,14 +90,8 @@ public final class NewFolder implements AutoCloseable {
     /** Deletes the files if they were not published. */
     @Override
     public void close() {
-        if (Files.notExists(work)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(work)) {
-            List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : deepestFirst) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            PrivateFile.delete(work);
         } catch (IOException left) {
             throw new UncheckedIOException("cannot delete " + work + ": delete it by hand", left);
         }

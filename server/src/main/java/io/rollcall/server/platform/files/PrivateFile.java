@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** Files that only their owner may read. */
 public final class PrivateFile {
@@ -58,6 +60,17 @@ public final class PrivateFile {
         } finally {
             if (Files.exists(part)) {
                 Files.delete(part);
+            }
+        }
+    }
+
+    /** Deletes a temporary file, or a temporary folder with all that is in it. It may be gone already. */
+    public static void delete(Path path) throws IOException {
+        if (!Files.notExists(path)) {
+            try (Stream<Path> all = Files.walk(path)) {
+                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(file);
+                }
             }
         }
     }

@@ -169,11 +169,11 @@ public final class CertificateWarnings {
 
     private List<X509Certificate> certificates(Key<Optional<Path>> key) {
         List<X509Certificate> used = inUse(key).certificates();
-        return used.isEmpty() ? inFile(key) : used;
+        return used.isEmpty() ? inFile(config, key) : used;
     }
 
     /** Returns no certificates if the file is unusable: whoever opens it reports that. */
-    private List<X509Certificate> inFile(Key<Optional<Path>> key) {
+    public static List<X509Certificate> inFile(Config config, Key<Optional<Path>> key) {
         try {
             Optional<Path> file = config.get(key);
             return file.isPresent() ? PemFile.certificates(file.get()) : List.of();
