@@ -45,9 +45,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** All commands of {@code rollcall}, and the messages for mistyped ones. */
 public final class Commands {
-    /** The user must change something: an argument, a setting, or the address of another program. */
-    private static final int EXIT_USAGE = 2;
-
     /**
      * At most 24 lines of 80 columns. Commands that belong together share a line, so that there is room for all; a line
      * begins with their names, with commas between.
@@ -170,12 +167,12 @@ public final class Commands {
                 .setExecutionStrategy(parsed -> execute(parsed, console))
                 .setParameterExceptionHandler((wrong, given) -> {
                     console.err().println(explain(wrong));
-                    return EXIT_USAGE;
+                    return CommandFailedException.FAILED;
                 })
                 .setExecutionExceptionHandler((fault, command, parsed) -> {
                     console.err().println("rollcall: a fault of this program. Please report it with these lines:");
                     fault.printStackTrace(console.err());
-                    return EXIT_USAGE;
+                    return CommandFailedException.FAILED;
                 })
                 .execute(arguments);
     }
@@ -198,7 +195,7 @@ public final class Commands {
             return failed.exitCode();
         } catch (InvalidConfigException | UncheckedIOException | InvalidPathException failed) {
             console.err().println("rollcall: " + failed.getMessage());
-            return EXIT_USAGE;
+            return CommandFailedException.FAILED;
         }
     }
 

@@ -26,20 +26,19 @@ public final class TextTable {
     }
 
     public void print(PrintWriter out) {
-        int last = rows.get(0).size() - 1;
-        int[] widths = new int[last + 1];
+        int[] widths = new int[rows.get(0).size()];
         for (List<PrintedText> row : rows) {
-            for (int i = 0; i < last; i++) {
+            for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], row.get(i).width());
             }
         }
         for (List<PrintedText> row : rows) {
             StringBuilder line = new StringBuilder();
-            for (int i = 0; i < last; i++) {
+            for (int i = 0; i < widths.length; i++) {
                 PrintedText cell = row.get(i);
                 line.append(cell).append(" ".repeat(widths[i] - cell.width())).append(GAP);
             }
-            out.println(line.append(row.get(last)).toString().stripTrailing());
+            out.println(line.toString().stripTrailing());
         }
     }
 }

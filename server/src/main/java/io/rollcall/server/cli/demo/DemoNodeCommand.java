@@ -27,7 +27,6 @@ public final class DemoNodeCommand extends SettingsCommand {
     @Option(names = "--share")
     private String share = "1/1";
 
-    /** Runs the node until the process that started it ends. */
     @Override
     public int run(Console console) {
         Config config = settings(console).config();

@@ -96,7 +96,7 @@ public final class DoctorCommand extends SettingsCommand {
         for (NodeClient node : nodes.each()) {
             try {
                 reports.add(NodeReport.ask(node));
-                clocks.add(node.clock(console.wall()));
+                clocks.add(ClockReading.of(node.http(), node.addresses().get(0), console.wall()));
             } catch (CommandFailedException failed) {
                 if (failed.exitCode() == CommandFailedException.REFUSED) {
                     throw new CommandFailedException(failed.getMessage());

@@ -36,14 +36,13 @@ record HeapCheck(List<NodeReport> nodes) implements Check {
             } else {
                 found.add(Finding.ok("The heap of node " + node.name() + " has room: " + share + " are in use."));
             }
-            found.addAll(budget(node.name(), heap));
+            checkBudget(node.name(), heap, found);
         }
         return found;
     }
 
     /** Checks the shares that only shrink when callers leave. */
-    private static List<Finding> budget(String node, ClusterDocument.Heap heap) {
-        List<Finding> found = new ArrayList<>();
+    private static void checkBudget(String node, ClusterDocument.Heap heap, List<Finding> found) {
         for (Share share : List.of(Share.REGISTRY, Share.CONNECTIONS)) {
             ClusterDocument.HeapShare report =
                     heap.shares().getOrDefault(share.label(), new ClusterDocument.HeapShare(0, 0));
@@ -60,6 +59,5 @@ record HeapCheck(List<NodeReport> nodes) implements Check {
                 found.add(Finding.ok(uses));
             }
         }
-        return found;
     }
 }

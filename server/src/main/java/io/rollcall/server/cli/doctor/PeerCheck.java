@@ -49,13 +49,12 @@ record PeerCheck(Config config, List<PeerAddress> others, PeerGreeting greeting)
 
     /** Repeats a hello that was not answered in time: the first TLS handshake of a process is slow. */
     private Optional<String> refusal(String address) {
-        Optional<String> refusal = greeting.refusal(address);
-        for (int i = 1;
-                i < HELLOS && refusal.filter(why -> why.contains(" within ")).isPresent();
-                i++) {
-            refusal = greeting.refusal(address);
+        for (int hello = 1; ; hello++) {
+            Optional<String> refusal = greeting.refusal(address);
+            if (hello == HELLOS || !refusal.orElse("").contains(" within ")) {
+                return refusal;
+            }
         }
-        return refusal;
     }
 
     private String change(String address, String why) {

@@ -69,9 +69,8 @@ final class RegistryImport {
         ImportPlan plan = plan(source, target);
         odd(source);
         Map<InstanceKey, String> refused = new LinkedHashMap<>(plan.refused());
-        Map<InstanceKey, String> byTarget = new RegistrationSender(http, to, target.base(), console).all(plan.bring());
-        refused.putAll(byTarget);
-        refused.putAll(missing(reader.read(to), plan.bring(), byTarget.keySet()));
+        refused.putAll(new RegistrationSender(http, to, target.base(), console).all(plan.bring()));
+        addMissing(reader.read(to), plan.bring(), refused);
         exceptions(source, plan, refused);
         int came = plan.bring().size() + plan.refused().size() - refused.size();
         out.println(Listing.counted(came, "instance") + " came over, "
@@ -124,19 +123,16 @@ final class RegistryImport {
         return ImportPlan.of(source, target, console.wall().millis());
     }
 
-    private static Map<InstanceKey, String> missing(
-            Listing after, List<RegisteredInstance> brought, Set<InstanceKey> refused) {
+    private static void addMissing(Listing after, List<RegisteredInstance> brought, Map<InstanceKey, String> refused) {
         Set<InstanceKey> there = ListingComparison.byKey(after).keySet();
-        Map<InstanceKey, String> missing = new LinkedHashMap<>();
         for (RegisteredInstance instance : brought) {
-            if (!there.contains(instance.key()) && !refused.contains(instance.key())) {
-                missing.put(
+            if (!there.contains(instance.key())) {
+                refused.putIfAbsent(
                         instance.key(),
                         "it was taken, and is not there now: cancelled meanwhile, or its lease of "
                                 + instance.instance().lease().durationSeconds() + " s is over");
             }
         }
-        return missing;
     }
 
     private static String leases(List<RegisteredInstance> brought) {

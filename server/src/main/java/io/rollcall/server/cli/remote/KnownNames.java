@@ -44,7 +44,7 @@ public record KnownNames(NodeClient node) {
     }
 
     private static CommandFailedException unknown(String problem, String typed, List<String> names, String next) {
-        Optional<String> meant = names.isEmpty() ? Optional.empty() : NearNames.nearest(typed, names);
+        Optional<String> meant = NearNames.nearest(typed, names);
         return CommandFailedException.refused(Words.printable(
                 problem + meant.map(name -> "; did you mean " + name + "?").orElse("; " + next)));
     }

@@ -18,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,11 +75,6 @@ public record NodeClient(NodeAccess access, RegistryHttp http, List<RegistryAddr
     /** Returns what a suggested command must end with to concern the same namespace. */
     public String namespaceOption() {
         return namespace().isPublic() ? "" : " --namespace " + namespace();
-    }
-
-    /** Reads the clock of the first node. */
-    public ClockReading clock(InstantSource wall) {
-        return ClockReading.of(http, addresses.get(0), wall);
     }
 
     /** Returns settings for a client of these nodes. */

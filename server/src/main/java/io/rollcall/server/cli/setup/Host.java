@@ -46,17 +46,16 @@ record Host(String text, boolean isIp, boolean isLoopback) {
     }
 
     private static Host ip(String typed, String text) {
-        boolean ipv6 = text.contains(":");
         if (text.contains("%")) {
             throw wrong(typed, "has a zone, which only one machine knows");
         }
         try {
             // Neither form is looked up in DNS.
-            InetAddress address = ipv6 || IPV4.matcher(text).matches() ? InetAddress.getByName(text) : null;
-            if (address != null && address.isAnyLocalAddress()) {
-                throw wrong(typed, "stands for all addresses of a machine: name the ones that clients use");
-            }
-            if (address != null) {
+            if (text.contains(":") || IPV4.matcher(text).matches()) {
+                InetAddress address = InetAddress.getByName(text);
+                if (address.isAnyLocalAddress()) {
+                    throw wrong(typed, "stands for all addresses of a machine: name the ones that clients use");
+                }
                 return new Host(text, true, address.isLoopbackAddress());
             }
         } catch (UnknownHostException invalid) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.why;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
@@ -32,7 +33,7 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
      * @param history null if the node cannot say
      * @param story what it lists now, in sentences
      */
-    record Findings(String node, int instances, @Nullable HistoryDocument history, List<String> story) {
+    record Findings(String node, int instances, @JsonIgnore @Nullable HistoryDocument history, List<String> story) {
         static Findings ask(NodeClient node, String app, Instant now) {
             String path = "applications/" + NodeClient.path(app);
             Optional<List<ListedInstance>> listed = node.find("GET", path)
@@ -88,17 +89,13 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
         failures.forEach(failure -> out.println("Not asked: " + failure));
     }
 
-    record Printed(String app, List<Node> nodes, List<PastEvent.Printed> events, List<String> notAsked) {
-        record Node(String node, int instances, List<String> story) {}
-    }
+    record Printed(String app, List<Findings> nodes, List<PastEvent.Printed> events, List<String> notAsked) {}
 
     @Override
     public Printed json() {
         return new Printed(
                 app,
-                nodes.stream()
-                        .map(each -> new Printed.Node(each.node(), each.instances(), each.story()))
-                        .toList(),
+                nodes,
                 past().stream().map(event -> event.printed(event.id())).toList(),
                 failures);
     }
