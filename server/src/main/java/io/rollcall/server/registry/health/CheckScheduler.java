@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -20,7 +21,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -70,19 +70,14 @@ public final class CheckScheduler {
     private final AtomicBoolean changesScheduled = new AtomicBoolean();
     private final AtomicBoolean startRequested = new AtomicBoolean();
 
+    /** Empty until the first tick, so that no entry is assigned before the start. */
     private List<String> ready = List.of();
-    private boolean started;
+
     private long lastDialNumber;
     private int running;
     private long ticks;
 
-    private final LongAdder dials = new LongAdder();
-    private final LongAdder refusals = new LongAdder();
-    private final LongAdder overdue = new LongAdder();
-    private final LongAdder untried = new LongAdder();
-    private final LongAdder published = new LongAdder();
-    private final LongAdder good = new LongAdder();
-    private final LongAdder bad = new LongAdder();
+    private final Map<String, Long> counters = new ConcurrentHashMap<>();
 
     private record ScheduledDial(EntryCheck entry, long number) {}
 
@@ -102,6 +97,9 @@ public final class CheckScheduler {
         this.self = self;
         this.readyNodes = readyNodes;
         this.verdicts = verdicts;
+        for (String event : List.of("dial", "refused", "overdue", "told", "good", "bad", "untried")) {
+            counters.put("health." + event, 0L);
+        }
     }
 
     /** Adds or updates an entry. Decodes it only if a check may be configured, because that is expensive. */
@@ -158,10 +156,7 @@ public final class CheckScheduler {
     /** Starts the checks. Further calls have no effect. */
     public void start() {
         if (!startRequested.get() && startRequested.compareAndSet(false, true)) {
-            loop.execute(() -> {
-                started = true;
-                tick();
-            });
+            loop.execute(this::tick);
         }
     }
 
@@ -186,9 +181,6 @@ public final class CheckScheduler {
     }
 
     private void assign(Collection<EntryCheck> some) {
-        if (!started) {
-            return;
-        }
         List<EntryCheck> added = new ArrayList<>();
         for (EntryCheck entry : some) {
             String responsible = Rendezvous.responsible(ready, entry.hash);
@@ -221,7 +213,7 @@ public final class CheckScheduler {
     /** Stores a verdict if it differs from the stored one, which another node may have written. */
     private void publish(EntryCheck entry, @Nullable InstanceStatus verdict) {
         if (verdicts.get(entry.key) != verdict) {
-            published.increment();
+            count("told");
             verdicts.put(entry.key, verdict);
         }
     }
@@ -234,7 +226,7 @@ public final class CheckScheduler {
     private void due(ScheduledDial dial) {
         applyChanges();
         if (running >= settings.parallel()) {
-            overdue.increment();
+            count("overdue");
         }
         waiting.add(dial);
         advance();
@@ -260,7 +252,7 @@ public final class CheckScheduler {
         Optional<String> refusal = settings.allowed()
                 .refusal(checked.target().address(), checked.target().port(), checked.registrar());
         if (refusal.isPresent()) {
-            refusals.increment();
+            count("refused");
             entry.refused(refusal.get(), loop.nanos());
             try {
                 publish(entry, null);
@@ -271,7 +263,7 @@ public final class CheckScheduler {
         }
         entry.dialStarted();
         running++;
-        dials.increment();
+        count("dial");
         dialer.dial(checked.target(), result -> loop.execute(() -> finished(dial, result)));
     }
 
@@ -290,12 +282,7 @@ public final class CheckScheduler {
 
     private void judge(EntryCheck entry, CheckResult result) {
         try {
-            (switch (result.kind()) {
-                        case GOOD -> good;
-                        case BAD -> bad;
-                        case UNTRIED -> untried;
-                    })
-                    .increment();
+            count(result.kind().name().toLowerCase(Locale.ROOT));
             entry.addResult(result, loop.nanos());
             InstanceStatus verdict = entry.verdict();
             if (verdict != null) {
@@ -314,14 +301,11 @@ public final class CheckScheduler {
         return Optional.ofNullable(entries.get(key)).map(entry -> entry.state(loop.nanos()));
     }
 
+    private void count(String event) {
+        counters.merge("health." + event, 1L, Long::sum);
+    }
+
     public Map<String, Long> counters() {
-        return new TreeMap<>(Map.of(
-                "health.dial", dials.sum(),
-                "health.refused", refusals.sum(),
-                "health.overdue", overdue.sum(),
-                "health.untried", untried.sum(),
-                "health.told", published.sum(),
-                "health.good", good.sum(),
-                "health.bad", bad.sum()));
+        return new TreeMap<>(counters);
     }
 }

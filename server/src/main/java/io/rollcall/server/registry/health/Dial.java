@@ -24,7 +24,6 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +45,7 @@ final class Dial implements Runnable {
     private final long started;
     private final AtomicBoolean ended = new AtomicBoolean();
     final Socket socket = new Socket(Proxy.NO_PROXY);
-    private volatile Loop.@Nullable Timer timeout;
+    private volatile Loop.Timer timeout = () -> {};
     private volatile String timeoutMessage = "it did not accept a connection within ";
 
     Dial(CheckTarget target, Loop loop, Supplier<SSLSocketFactory> tls, Consumer<CheckResult> whenDone) {
@@ -144,10 +143,7 @@ final class Dial implements Runnable {
         if (!ended.compareAndSet(false, true)) {
             return;
         }
-        Loop.Timer timer = timeout;
-        if (timer != null) {
-            timer.cancel();
-        }
+        timeout.cancel();
         try {
             socket.close();
         } catch (IOException failed) {

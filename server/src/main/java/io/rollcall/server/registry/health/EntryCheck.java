@@ -15,7 +15,7 @@ final class EntryCheck {
     private CheckPlan plan;
     private @Nullable String node;
     private boolean mine;
-    private Loop.@Nullable Timer timer;
+    private Loop.Timer timer = () -> {};
     /** Number of the current dial: scheduled, waiting or running. Results of other dials are obsolete. */
     private long dialNumber;
 
@@ -74,10 +74,7 @@ final class EntryCheck {
 
     private void end() {
         dialNumber = 0;
-        if (timer != null) {
-            timer.cancel();
-            timer = null;
-        }
+        timer.cancel();
     }
 
     void schedule(long number, Loop.Timer until) {
@@ -91,11 +88,9 @@ final class EntryCheck {
 
     synchronized void dialStarted() {
         refused = false;
-        timer = null;
     }
 
     synchronized void refused(String why, long now) {
-        timer = null;
         refused = true;
         verdict = HealthVerdict.startingFrom(null);
         verdictSince = now;

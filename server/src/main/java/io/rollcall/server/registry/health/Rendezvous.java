@@ -2,6 +2,7 @@ package io.rollcall.server.registry.health;
 
 import io.rollcall.client.model.InstanceKey;
 import java.util.Collection;
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +15,8 @@ final class Rendezvous {
 
     /** Returns the responsible node, independent of the order of {@code nodes}; null if there are none. */
     static @Nullable String responsible(Collection<String> nodes, long entry) {
-        String highest = null;
-        long score = 0;
-        for (String node : nodes) {
-            long candidate = mix(hash(node) ^ entry);
-            int order = highest == null ? 1 : Long.compareUnsigned(candidate, score);
-            if (order > 0 || (order == 0 && highest != null && node.compareTo(highest) > 0)) {
-                highest = node;
-                score = candidate;
-            }
-        }
-        return highest;
+        Comparator<String> byScore = Comparator.comparing(node -> mix(hash(node) ^ entry), Long::compareUnsigned);
+        return nodes.stream().max(byScore.thenComparing(String::compareTo)).orElse(null);
     }
 
     static long hash(InstanceKey key) {
