@@ -52,10 +52,8 @@ final class NacosInstances {
                 instance.port(),
                 instance.securePort(),
                 instance.status(),
-                listed.registration().overriddenStatus(),
                 instance.metadata(),
-                !Listing.isPersistent(listed),
-                instance.lastDirtyTimestamp());
+                !Listing.isPersistent(listed));
         try {
             return ServiceName.of(instance.app(), null)
                     .flatMap(service -> InstanceMapping.toNacos(endpoint).map(seen -> mapped(service, seen)))

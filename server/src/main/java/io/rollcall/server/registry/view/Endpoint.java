@@ -14,8 +14,6 @@ import java.util.Map;
  * @param key the stored key, which includes the namespace; answers use {@link #application} and {@link #id}
  * @param address what the instance registered as its IP address; not validated
  * @param status the effective status, including overrides and health checks
- * @param overriddenStatus the status that an operator set, UNKNOWN if none
- * @param lastDirtyTimestamp the version of the registration
  */
 public record Endpoint(
         InstanceKey key,
@@ -24,10 +22,8 @@ public record Endpoint(
         Port port,
         Port securePort,
         InstanceStatus status,
-        InstanceStatus overriddenStatus,
         Map<String, String> metadata,
-        boolean ephemeral,
-        long lastDirtyTimestamp) {
+        boolean ephemeral) {
 
     public static Endpoint of(LiveInstance shown) {
         Instance instance = shown.encoded().instance();
@@ -38,10 +34,8 @@ public record Endpoint(
                 instance.port(),
                 instance.securePort(),
                 shown.status(),
-                shown.overriddenStatus(),
                 instance.metadata(),
-                !shown.lease().isPermanent(),
-                instance.lastDirtyTimestamp());
+                !shown.lease().isPermanent());
     }
 
     /** The application's name in upper case, without the namespace. */
