@@ -66,14 +66,6 @@ public record InstanceJson(ToLongFunction<Lease> times) {
         return json.add(members, 0, name).add(members, name + prefix, members.length);
     }
 
-    public void writeAll(JsonBytes json, Iterable<LiveInstance> instances) {
-        String comma = "";
-        for (LiveInstance shown : instances) {
-            write(json.add(comma), shown);
-            comma = ",";
-        }
-    }
-
     public RegisteredInstance decode(LiveInstance shown) {
         Lease lease = shown.lease();
         return new RegisteredInstance(

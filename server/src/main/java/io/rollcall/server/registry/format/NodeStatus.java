@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import javax.xml.stream.XMLStreamException;
 
 /**
  * The status page of a node, with the names and formats of Eureka's page.
@@ -28,8 +27,8 @@ public record NodeStatus(Machine machine, Peers peers, RegisteredInstance self) 
     public byte[] xml() {
         return EurekaXml.write(false, 0, xml -> {
             xml.start("com.netflix.eureka.util.StatusInfo");
-            writeStats(xml, "generalStats", generalStats());
-            writeStats(xml, "applicationStats", applicationStats());
+            XmlInstanceWriter.map(xml, "generalStats", generalStats());
+            XmlInstanceWriter.map(xml, "applicationStats", applicationStats());
             XmlInstanceWriter.full(xml, "instanceInfo", self);
             xml.end();
         });
@@ -44,14 +43,6 @@ public record NodeStatus(Machine machine, Peers peers, RegisteredInstance self) 
             EurekaJson.writeInstance(json, self);
             json.writeEndObject();
         });
-    }
-
-    private static void writeStats(XmlOut xml, String element, Map<String, String> stats) throws XMLStreamException {
-        xml.start(element);
-        for (Map.Entry<String, String> stat : stats.entrySet()) {
-            xml.leaf(stat.getKey(), stat.getValue());
-        }
-        xml.end();
     }
 
     private static void writeStats(JsonGenerator json, String field, Map<String, String> stats) throws IOException {

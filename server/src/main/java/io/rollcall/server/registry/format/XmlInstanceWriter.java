@@ -85,9 +85,7 @@ final class XmlInstanceWriter {
         xml.attribute("class", EurekaNames.dataCenterClass(dataCenter));
         xml.leaf("name", dataCenter.name());
         if (dataCenter.kind() == DataCenter.Kind.AMAZON) {
-            xml.start("metadata");
-            pairs(xml, metadata);
-            xml.end();
+            map(xml, "metadata", metadata);
         }
         xml.end();
     }
@@ -104,18 +102,21 @@ final class XmlInstanceWriter {
         xml.end();
     }
 
-    private static void metadata(XmlOut xml, Map<String, String> metadata) throws XMLStreamException {
-        xml.start("metadata");
-        if (metadata.isEmpty()) {
-            xml.attribute("class", EurekaNames.EMPTY_METADATA);
+    static void map(XmlOut xml, String element, Map<String, String> pairs) throws XMLStreamException {
+        xml.start(element);
+        for (Map.Entry<String, String> pair : pairs.entrySet()) {
+            xml.leaf(ElementNames.encode(pair.getKey()), pair.getValue());
         }
-        pairs(xml, metadata);
         xml.end();
     }
 
-    private static void pairs(XmlOut xml, Map<String, String> pairs) throws XMLStreamException {
-        for (Map.Entry<String, String> pair : pairs.entrySet()) {
-            xml.leaf(ElementNames.encode(pair.getKey()), pair.getValue());
+    private static void metadata(XmlOut xml, Map<String, String> metadata) throws XMLStreamException {
+        if (metadata.isEmpty()) {
+            xml.start("metadata");
+            xml.attribute("class", EurekaNames.EMPTY_METADATA);
+            xml.end();
+        } else {
+            map(xml, "metadata", metadata);
         }
     }
 

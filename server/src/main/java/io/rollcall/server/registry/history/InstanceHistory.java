@@ -204,23 +204,12 @@ public final class InstanceHistory {
     /** Adds who caused the event of a write, which only the node knows that received the request. */
     synchronized void attribute(InstanceKey key, Dot write, String author) {
         shelfWith(key).computeIfPresent(key, (unused, before) -> {
-            List<InstanceEvent> now = attributed(before, write, author);
+            List<InstanceEvent> now = new ArrayList<>(before);
+            now.replaceAll(event -> write.equals(event.write()) ? event.by(author) : event);
             count(key, before, -1);
             count(key, now, 1);
-            return now;
+            return List.copyOf(now);
         });
-    }
-
-    /** Searches from the end, because the event is nearly always the newest. */
-    private static List<InstanceEvent> attributed(List<InstanceEvent> events, Dot write, String author) {
-        for (int i = events.size() - 1; i >= 0; i--) {
-            if (write.equals(events.get(i).write())) {
-                List<InstanceEvent> now = new ArrayList<>(events);
-                now.set(i, events.get(i).by(author));
-                return List.copyOf(now);
-            }
-        }
-        return events;
     }
 
     /** The shelf that has an instance, or any shelf if none has it. */

@@ -1,6 +1,5 @@
 package io.rollcall.server.registry.view;
 
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
@@ -55,12 +54,6 @@ final class ApplicationIndex {
             }
         }
         return null;
-    }
-
-    @Nullable
-    LiveInstance get(InstanceKey key) {
-        ApplicationView application = get(key.app());
-        return application == null ? null : application.get(key.id());
     }
 
     /**

@@ -270,9 +270,11 @@ final class Block {
         }
         if (begins) {
             json.add(EurekaJson.applicationHead(application()));
-        } else {
-            json.add(',');
         }
-        instances.writeAll(json, instances());
+        String comma = begins ? "" : ",";
+        for (LiveInstance shown : sorted) {
+            instances.write(json.add(comma), shown);
+            comma = ",";
+        }
     }
 }

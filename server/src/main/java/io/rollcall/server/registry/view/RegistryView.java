@@ -29,7 +29,8 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
     }
 
     public @Nullable LiveInstance get(InstanceKey key) {
-        return applications.get(key);
+        ApplicationView application = applications.get(key.app());
+        return application == null ? null : application.get(key.id());
     }
 
     /** The instances of the accepted applications, in lists of at most 64. Nothing is copied. */
