@@ -67,9 +67,6 @@ public final class AppliedMark {
 
     public synchronized void delete() throws IOException {
         close();
-        now = Positions.UNKNOWN;
-        before = TermIndex.INITIAL_VALUE;
-        earlier = TermIndex.INITIAL_VALUE;
         Files.deleteIfExists(file);
     }
 

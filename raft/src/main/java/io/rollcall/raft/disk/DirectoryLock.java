@@ -8,21 +8,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** Keeps other processes from using the data directory of a member. The system releases it if the process ends. */
-public final class DirectoryLock implements Closeable {
+public final class DirectoryLock {
     public static final String NAME = "raft-lock";
 
-    private final FileChannel channel;
-
-    private DirectoryLock(FileChannel channel) {
-        this.channel = channel;
-    }
+    private DirectoryLock() {}
 
     /** Throws {@link ObstacleException} if another process has the lock, or another store of this one. */
-    public static DirectoryLock acquire(Path directory) throws IOException {
+    public static Closeable acquire(Path directory) throws IOException {
         FileChannel channel =
                 FileChannel.open(directory.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (isLocked(channel)) {
-            return new DirectoryLock(channel);
+            return channel;
         }
         channel.close();
         throw new ObstacleException("a running node uses the data directory " + directory
@@ -35,10 +31,5 @@ public final class DirectoryLock implements Closeable {
         } catch (OverlappingFileLockException here) {
             return false;
         }
-    }
-
-    @Override
-    public void close() throws IOException {
-        channel.close();
     }
 }

@@ -89,8 +89,7 @@ public final class Engine {
         bootstrap.ifPresent(how -> builder.setGroup(group(settings, how)));
         Engine engine = new Engine(settings, tls, builder.build(), guard.machine());
         try {
-            engine.rpc()
-                    .addRaftPeers(settings.others().stream().map(RaftPeers::of).toList());
+            engine.rpc().addRaftPeers(RaftPeers.of(settings));
             engine.server.start();
             if (bootstrap.isPresent()) {
                 engine.group.open();

@@ -17,8 +17,4 @@ public record BatchId(long proposer, long number) {
             throw new IllegalArgumentException("batch " + number + " of the proposer " + proposer);
         }
     }
-
-    boolean isNone() {
-        return proposer == 0;
-    }
 }

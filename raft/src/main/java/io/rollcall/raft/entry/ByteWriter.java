@@ -2,6 +2,7 @@ package io.rollcall.raft.entry;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /** Writes the fields of the binary formats; the counterpart of {@link ByteReader}. Not thread-safe. */
 final class ByteWriter {
@@ -57,8 +58,6 @@ final class ByteWriter {
     }
 
     byte[] toBytes() {
-        byte[] written = new byte[bytes.position()];
-        bytes.flip().get(written);
-        return written;
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 }

@@ -25,7 +25,7 @@ final class ProposerSessions {
     }
 
     void remember(BatchId id, List<ProposeResult> results) {
-        if (id.isNone()) {
+        if (id.equals(BatchId.NONE)) {
             return;
         }
         // Removed first, so that the session moves to the end of the order.

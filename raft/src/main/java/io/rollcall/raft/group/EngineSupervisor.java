@@ -28,6 +28,7 @@ import io.rollcall.raft.model.GroupView;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.State;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     private boolean removed;
 
     /** Held from the first start to the end, also while no engine runs. */
-    private @Nullable DirectoryLock lock;
+    private @Nullable Closeable lock;
 
     public EngineSupervisor(RaftSettings settings, RaftEnvironment environment, EntryTable table, Loop proposals) {
         this.settings = settings;

@@ -12,6 +12,7 @@ import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus.MemberAt;
 import io.rollcall.raft.transport.RaftPeers;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +36,10 @@ public final class GroupRecovery implements AutoCloseable {
     /** A file in {@link #UNFINISHED} with the path of the old files. */
     static final String OLD_FILES = "old-files";
 
-    private final DirectoryLock lock;
+    private final Closeable lock;
     private final List<StoppedMember> survivors;
 
-    private GroupRecovery(DirectoryLock lock, List<StoppedMember> survivors) {
+    private GroupRecovery(Closeable lock, List<StoppedMember> survivors) {
         this.lock = lock;
         this.survivors = survivors;
     }
@@ -57,7 +58,7 @@ public final class GroupRecovery implements AutoCloseable {
             // Read once before the lock, which creates a file, because the directory may be the wrong one.
             StoppedMember.read(first);
         }
-        DirectoryLock lock = DirectoryLock.acquire(first);
+        Closeable lock = DirectoryLock.acquire(first);
         try {
             undoInterrupted(first);
             List<StoppedMember> survivors = new ArrayList<>();

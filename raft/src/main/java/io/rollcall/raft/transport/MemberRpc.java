@@ -154,8 +154,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
 
     /** Whether there is a connection to the member, or it has answered in the way of an older release. */
     public boolean isReached(RaftPeerId member) {
-        MemberLink link = links.get(member);
-        return link != null && (link.isOpen() || link.isOlder());
+        return findLink(member).filter(link -> link.isOpen() || link.isOlder()).isPresent();
     }
 
     /** Whether the member is of a release that speaks gRPC only. */

@@ -41,10 +41,10 @@ final class Callers implements Closeable {
     synchronized void add(Socket caller) {
         fresh.add(caller);
         if (closed) {
-            close(caller);
+            LinkConnection.closeQuietly(caller);
         } else if (fresh.size() > MAX_NEW) {
             Iterator<Socket> oldest = fresh.iterator();
-            close(oldest.next());
+            LinkConnection.closeQuietly(oldest.next());
             oldest.remove();
         }
     }
@@ -56,7 +56,7 @@ final class Callers implements Closeable {
         threads.put(caller, id);
         Socket last = members.put(id, caller);
         if (last != null) {
-            close(last);
+            LinkConnection.closeQuietly(last);
         }
     }
 
@@ -93,16 +93,8 @@ final class Callers implements Closeable {
     @Override
     public synchronized void close() {
         closed = true;
-        fresh.forEach(Callers::close);
-        members.values().forEach(Callers::close);
-        older.forEach(Callers::close);
-    }
-
-    private static void close(Socket caller) {
-        try {
-            caller.close();
-        } catch (IOException alreadyBroken) {
-            // Nothing is left to be closed.
-        }
+        fresh.forEach(LinkConnection::closeQuietly);
+        members.values().forEach(LinkConnection::closeQuietly);
+        older.forEach(LinkConnection::closeQuietly);
     }
 }

@@ -29,7 +29,7 @@ final class Greeting {
     private static final short VERSION = 2;
 
     static final int LENGTH = MAGIC.length + Short.BYTES;
-    private static final int MAX_ID = 255;
+    private static final String CLOSED = "it closed the connection: does only one of both members use TLS?";
 
     private Greeting() {}
 
@@ -51,10 +51,10 @@ final class Greeting {
                     .array());
             answer = in.readNBytes(LENGTH);
         } catch (SocketException reset) {
-            throw new IOException(closed(), reset);
+            throw new IOException(CLOSED, reset);
         }
         if (answer.length == 0) {
-            throw new EOFException(closed());
+            throw new EOFException(CLOSED);
         }
         if (!isGreeting(answer)) {
             throw new OlderMemberException();
@@ -68,16 +68,15 @@ final class Greeting {
         }
     }
 
-    private static String closed() {
-        return "it closed the connection: does only one of both members use TLS?";
-    }
-
-    static boolean isGreeting(byte[] first) {
+    private static boolean isGreeting(byte[] first) {
         return first.length == LENGTH && Arrays.equals(first, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
     }
 
-    /** The version in the first {@link #LENGTH} bytes of a greeting or its answer. */
-    static int version(byte[] first) {
+    /** The version in the first {@link #LENGTH} bytes of a greeting or its answer. Fails for any other bytes. */
+    static int version(byte[] first) throws IOException {
+        if (!isGreeting(first)) {
+            throw new IOException("a connection that is not from a member");
+        }
         return ByteBuffer.wrap(first).getShort(MAGIC.length);
     }
 
@@ -90,7 +89,7 @@ final class Greeting {
     static String answer(InputStream in, OutputStream out, int version, Reception reception) throws IOException {
         int length = in.read();
         byte[] id = in.readNBytes(Math.max(length, 0));
-        if (length < 1 || length > MAX_ID || id.length < length) {
+        if (length < 1 || id.length < length) {
             throw new EOFException("no member id in the greeting");
         }
         String caller = new String(id, StandardCharsets.UTF_8);

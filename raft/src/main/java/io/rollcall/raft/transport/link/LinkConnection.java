@@ -192,6 +192,10 @@ final class LinkConnection implements Closeable {
     /** Does not block, whatever other threads do with the connection. */
     @Override
     public void close() {
+        closeQuietly(socket);
+    }
+
+    static void closeQuietly(Socket socket) {
         try {
             socket.close();
         } catch (IOException alreadyBroken) {

@@ -177,9 +177,7 @@ public final class MemberLink implements Closeable {
 
     /** Opens the connection if there is none. Fails with {@link OlderMemberException} if the member speaks gRPC only. */
     public CompletableFuture<Void> open() {
-        return open != null
-                ? CompletableFuture.completedFuture(null)
-                : connect().thenApply(opened -> null);
+        return connect().thenApply(opened -> null);
     }
 
     /** Whether the last greeting showed a member that speaks gRPC only. */

@@ -18,12 +18,9 @@ public record PlainWire(Wire.Timing timing) implements Wire {
     @Override
     public Accepted accept(Socket accepted) throws IOException {
         byte[] first = accepted.getInputStream().readNBytes(Greeting.LENGTH);
-        if (Greeting.isGreeting(first)) {
-            return new Accepted.Member(accepted, Greeting.version(first));
-        }
         if (Arrays.equals(first, HTTP2)) {
             return new Accepted.Older(first);
         }
-        throw new IOException("a connection that is not from a member");
+        return new Accepted.Member(accepted, Greeting.version(first));
     }
 }

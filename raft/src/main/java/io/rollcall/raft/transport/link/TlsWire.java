@@ -61,9 +61,6 @@ public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing)
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         byte[] first = socket.getInputStream().readNBytes(Greeting.LENGTH);
-        if (!Greeting.isGreeting(first)) {
-            throw new IOException("a connection that is not from a member");
-        }
         return new Accepted.Member(socket, Greeting.version(first));
     }
 
