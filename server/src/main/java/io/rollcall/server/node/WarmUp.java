@@ -78,7 +78,6 @@ public final class WarmUp implements Feature {
         this.duration = duration;
         this.load = load;
         this.secondNode = secondNode;
-        this.over = duration.isZero();
     }
 
     @Override

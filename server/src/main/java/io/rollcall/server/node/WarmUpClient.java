@@ -4,9 +4,9 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EurekaJson;
-import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -29,14 +29,15 @@ final class WarmUpClient implements AutoCloseable {
     private static final String LENGTH = "Content-Length:";
 
     private final Socket socket;
-    private final InputStream in;
+    private final BufferedReader in;
     private int next;
 
     WarmUpClient(int port, Duration patience) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) patience.toMillis());
-        in = new BufferedInputStream(socket.getInputStream(), 64 * 1_024);
+        // In this charset, a body has as many characters as bytes.
+        in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
     }
 
     /** Sends registrations, one renewal and one read of each kind, and returns the number of requests. */
@@ -90,20 +91,15 @@ final class WarmUpClient implements AutoCloseable {
                 length = Integer.parseInt(header.substring(LENGTH.length()).strip());
             }
         }
-        in.skipNBytes(length);
+        in.skip(length);
     }
 
     private String line() throws IOException {
-        StringBuilder line = new StringBuilder(64);
-        for (int c = in.read(); c != '\n'; c = in.read()) {
-            if (c < 0) {
-                throw new IOException("the node closed the connection");
-            }
-            if (c != '\r') {
-                line.append((char) c);
-            }
+        String line = in.readLine();
+        if (line == null) {
+            throw new IOException("the node closed the connection");
         }
-        return line.toString();
+        return line;
     }
 
     @Override

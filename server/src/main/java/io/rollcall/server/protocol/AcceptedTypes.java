@@ -28,24 +28,10 @@ public record AcceptedTypes(List<AcceptableMediaType> ranges) {
         return preference(range -> range.getSubtype().contains("json"));
     }
 
-    public int xml() {
-        return preference(range -> isNamed(range, "application", "xml"));
-    }
-
-    public int eventStream() {
-        return preference(range -> isNamed(range, "text", "event-stream"));
-    }
-
-    public int openMetrics() {
-        return preference(range -> isNamed(range, "application", "openmetrics-text"));
-    }
-
-    public int plainText() {
-        return preference(range -> isNamed(range, "text", "plain"));
-    }
-
-    private static boolean isNamed(AcceptableMediaType range, String type, String subtype) {
-        return range.getType().equals(type) && range.getSubtype().equals(subtype);
+    /** The preference for one type, which is given in lower case. */
+    public int of(String type, String subtype) {
+        return preference(
+                range -> range.getType().equals(type) && range.getSubtype().equals(subtype));
     }
 
     /**

@@ -43,7 +43,7 @@ final class Negotiation {
         }
         AcceptedTypes accepted = AcceptedTypes.read(accept);
         int json = accepted.json();
-        int xml = accepted.xml();
+        int xml = accepted.of("application", "xml");
         if (json == 0 && xml == 0) {
             throw new ProblemException(
                     406, "Not acceptable", "this is answered as application/json or application/xml");

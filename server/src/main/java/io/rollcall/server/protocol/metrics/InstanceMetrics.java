@@ -9,7 +9,7 @@ import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.util.Comparator;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -67,21 +67,15 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
                 "registry_namespace_instances",
                 "Instances of the " + MOST_NAMESPACES + " largest namespaces, and of all others as *",
                 "namespace");
-        List<Map.Entry<Namespace, StatusCounts>> bySize = namespaces.entrySet().stream()
+        Map<String, Integer> sizes = new LinkedHashMap<>();
+        namespaces.entrySet().stream()
                 .sorted(Comparator.comparingInt(each -> -each.getValue().total()))
-                .toList();
-        bySize.stream()
-                .limit(MOST_NAMESPACES)
-                .forEach(each ->
-                        instances.add(each.getValue().total(), each.getKey().name()));
-        if (bySize.size() > MOST_NAMESPACES) {
-            instances.add(
-                    bySize.stream()
-                            .skip(MOST_NAMESPACES)
-                            .mapToInt(each -> each.getValue().total())
-                            .sum(),
-                    "*");
-        }
+                .forEachOrdered(each -> {
+                    String label =
+                            sizes.size() < MOST_NAMESPACES ? each.getKey().name() : "*";
+                    sizes.merge(label, each.getValue().total(), Integer::sum);
+                });
+        sizes.forEach((label, size) -> instances.add(size, label));
     }
 
     private static void addStatuses(Metric metric, String application, StatusCounts counts) {

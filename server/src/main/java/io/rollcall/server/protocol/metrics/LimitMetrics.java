@@ -1,30 +1,21 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.http.connections.Connections;
-import io.rollcall.server.platform.http.route.RequestTimes;
+import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.registry.watch.WatchHub;
+import io.rollcall.server.protocol.NodeContext;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
-import org.jspecify.annotations.Nullable;
 
 /** What limits, access control and TLS refused. */
-record LimitMetrics(
-        ReplicationCounters counters,
-        RequestTimes requests,
-        WatchHub watches,
-        Connections connections,
-        @Nullable AccessControl access)
-        implements MetricGroup {
+record LimitMetrics(NodeContext node) implements MetricGroup {
     private static final String PREFIX = "limits.";
 
     /** Why the access file refuses a request, by the status of the answer. */
@@ -32,9 +23,13 @@ record LimitMetrics(
             new TreeMap<>(Map.of(401, "credentials", 403, "role", 429, "wrong_passwords", 503, "busy"));
 
     private long hits(Key<?> limit) {
-        return limit.equals(Keys.LIMIT_INSTANCES)
-                ? counters.of(ReplicationCounter.REFUSED_FULL)
-                : requests.limitHits(limit) + watches.limitHits(limit) + connections.limitHits(limit);
+        if (limit.equals(Keys.LIMIT_INSTANCES)) {
+            return node.core().replica().counters().of(ReplicationCounter.REFUSED_FULL);
+        }
+        HttpPorts http = node.http();
+        return http.times().limitHits(limit)
+                + node.core().watches().limitHits(limit)
+                + http.connections().limitHits(limit);
     }
 
     @Override
@@ -47,7 +42,8 @@ record LimitMetrics(
             }
         }
         page.counter("registry_tls_handshakes_failed_total", "TLS handshakes with clients that failed")
-                .add(connections.counters().getOrDefault("tlsHandshakesFailed", 0L));
+                .add(node.http().connections().counters().getOrDefault("tlsHandshakesFailed", 0L));
+        AccessControl access = node.access();
         page.gauge("registry_access_file_error", "1 while the access file has an error and an older version is in use")
                 .add(access != null && access.warning().isPresent() ? 1 : 0);
         Metric failures = page.counter(

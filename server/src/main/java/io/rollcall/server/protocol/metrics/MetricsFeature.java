@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
@@ -17,7 +16,6 @@ public final class MetricsFeature implements Feature {
     /** Returns all groups, in the order of the documentation. */
     static List<MetricGroup> groups(NodeContext node) {
         RegistryCore core = node.core();
-        HttpPorts http = node.http();
         return List.of(
                 new NodeMetrics(node),
                 new InstanceMetrics(core.entries(), node.reader()),
@@ -26,8 +24,7 @@ public final class MetricsFeature implements Feature {
                 new WatchMetrics(core.watches()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
-                new LimitMetrics(
-                        core.replica().counters(), http.times(), core.watches(), http.connections(), node.access()),
+                new LimitMetrics(node),
                 node::metrics,
                 new ProcessMetrics());
     }

@@ -21,7 +21,8 @@ public record MetricsResource(MetricsRegistry metrics) {
     @RoutePolicy(role = Role.READ, scope = Scope.PUBLIC, pool = WorkerPool.READS)
     public Response scrape(@HeaderParam("Accept") @DefaultValue("*/*") String accept) {
         AcceptedTypes accepted = AcceptedTypes.read(accept);
-        String format = accepted.openMetrics() > accepted.plainText() ? OPEN_METRICS : PROMETHEUS;
+        boolean prefersOpenMetrics = accepted.of("application", "openmetrics-text") > accepted.of("text", "plain");
+        String format = prefersOpenMetrics ? OPEN_METRICS : PROMETHEUS;
         return Response.ok(metrics.registry().scrape(format))
                 .header("Content-Type", format)
                 .header("Cache-Control", "no-store")

@@ -70,7 +70,7 @@ public final class HttpPeerTransport implements PeerTransport {
             byte[] bytes,
             Consumer<PeerReply> whenDone) {}
 
-    private static String path(PeerRequest.Kind kind) {
+    static String path(PeerRequest.Kind kind) {
         return PeerHeaders.BASE + kind.path();
     }
 

@@ -4,7 +4,6 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.protocol.peers.OpenSessions.Session;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -86,8 +85,7 @@ public final class PeerGate {
         if (session == null) {
             return refuse(PeerRefusal.SESSION);
         }
-        OptionalLong number = PeerHeaders.number(parts[1]);
-        return number.isPresent() && session.numbers().isFree(number.getAsLong()) ? null : refuse(PeerRefusal.NUMBER);
+        return session.numbers().isFree(PeerHeaders.number(parts[1])) ? null : refuse(PeerRefusal.NUMBER);
     }
 
     public Verdict hello(Head head) {
@@ -145,7 +143,7 @@ public final class PeerGate {
         if (session == null) {
             return refuse(PeerRefusal.SESSION);
         }
-        long number = PeerHeaders.number(parts[1]).orElse(0);
+        long number = PeerHeaders.number(parts[1]);
         String encoding = head.encoding == null ? "" : head.encoding;
         byte[] code = Proof.request(session.key(), session.challenge(), number, head.path, sender, encoding, body);
         if (!Proof.matches(parts[2], code)

@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
 import io.rollcall.replication.record.NodeId;
-import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +53,8 @@ public final class PeerHeaders {
         return matcher.matches() ? new NodeId(matcher.group(1), Long.parseLong(matcher.group(2))) : null;
     }
 
-    static OptionalLong number(String text) {
-        return text.matches("[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
+    /** Returns 0, which no request may use, if the text is no valid number. */
+    static long number(String text) {
+        return text.matches("[1-9]\\d{0,17}") ? Long.parseLong(text) : 0;
     }
 }

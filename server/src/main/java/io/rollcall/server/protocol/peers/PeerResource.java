@@ -16,10 +16,11 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import jakarta.ws.rs.Path;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,27 +29,19 @@ import org.slf4j.LoggerFactory;
 /**
  * The routes for requests between nodes. If the {@link PeerGate} does not accept a sender, the sender learns only
  * that, and its message is not parsed. Each answer to a peer is signed.
+ *
+ * @param gate null if this node is not part of a cluster; all requests are then refused
  */
-public final class PeerResource implements DirectResource {
+public record PeerResource(@Nullable PeerGate gate, Handler answers) implements DirectResource {
     private static final Logger log = LoggerFactory.getLogger(PeerResource.class);
 
-    private final @Nullable PeerGate gate;
-    private final Handler answers;
-    private final Map<String, PeerRequest.Kind> kinds = new HashMap<>();
+    private static final Map<String, PeerRequest.Kind> KINDS =
+            Stream.of(PeerRequest.Kind.values()).collect(Collectors.toMap(HttpPeerTransport::path, kind -> kind));
 
     /** Answers requests of peers. Any thread may call it. */
     @FunctionalInterface
     public interface Handler {
         byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException;
-    }
-
-    /** @param gate null if this node is not part of a cluster; all requests are then refused */
-    public PeerResource(@Nullable PeerGate gate, Handler answers) {
-        this.gate = gate;
-        this.answers = answers;
-        for (PeerRequest.Kind kind : PeerRequest.Kind.values()) {
-            kinds.put(PeerHeaders.BASE + kind.path(), kind);
-        }
     }
 
     @Override
@@ -81,7 +74,7 @@ public final class PeerResource implements DirectResource {
                 request.getHeader("Content-Encoding"));
     }
 
-    private PeerGate gate() {
+    private PeerGate requiredGate() {
         return Objects.requireNonNull(gate, "a node without a cluster secret accepted a request of a peer");
     }
 
@@ -90,7 +83,7 @@ public final class PeerResource implements DirectResource {
     @Path(PeerHeaders.HELLO)
     @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.NONE)
     public Reply hello(Request request, byte[] body) {
-        PeerGate.Verdict verdict = gate().hello(head(request));
+        PeerGate.Verdict verdict = requiredGate().hello(head(request));
         return verdict instanceof PeerGate.Welcome welcome
                 ? Reply.of(
                         204,
@@ -104,7 +97,7 @@ public final class PeerResource implements DirectResource {
     @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.PEER)
     public Reply message(Request request, byte[] body) {
         PeerGate.Head head = head(request);
-        PeerGate.Verdict verdict = gate().authenticate(head, body);
+        PeerGate.Verdict verdict = requiredGate().authenticate(head, body);
         if (!(verdict instanceof PeerGate.Passed passed)) {
             return refusal(((PeerGate.Refused) verdict).why());
         }
@@ -127,7 +120,7 @@ public final class PeerResource implements DirectResource {
     }
 
     private Answer answer(Request request, PeerGate.Head head, PeerGate.Passed passed, byte[] body) {
-        PeerRequest.Kind kind = kinds.get(head.path());
+        PeerRequest.Kind kind = KINDS.get(head.path());
         if (kind == null) {
             return Answer.words(404, "this version knows no " + head.path());
         }

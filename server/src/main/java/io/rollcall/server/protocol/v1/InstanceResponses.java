@@ -18,19 +18,19 @@ import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the responses that show one instance, with the state of its health check. */
 public record InstanceResponses(Registry registry, RegistryReader reader) {
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
-    Response response(InstanceKey key, Optional<Mode> wanted, @Nullable String ifNoneMatch) {
+    Response response(InstanceKey key, @Nullable Mode wanted, @Nullable String ifNoneMatch) {
         PersistentEntry entry = registry.entry(key);
         LiveInstance held = registry.get(key);
         Mode mode = entry != null ? Mode.PERSISTENT : Mode.EPHEMERAL;
-        if (held == null || (wanted.isPresent() && wanted.get() != mode)) {
-            String what = wanted.map(one -> one == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ")
-                    .orElse("instance ");
+        if (held == null || (wanted != null && wanted != mode)) {
+            String what = wanted == null
+                    ? "instance "
+                    : wanted == Mode.PERSISTENT ? "persistent entry " : "ephemeral instance ";
             return new Problem(404, "No such instance", "there is no " + what + Namespace.shown(key)).response();
         }
         if (entry == null) {

@@ -36,7 +36,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,11 +57,11 @@ public record NativeInstanceResource(
             @QueryParam("consistent") @Nullable String consistent,
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch) {
         InstanceKey key = asked.key();
-        Optional<Mode> mode = Optional.ofNullable(Parameters.mode(ephemeral));
+        Mode mode = Parameters.mode(ephemeral);
         if (!Parameters.flag("consistent", consistent).orElse(false)) {
             return CompletableFuture.completedFuture(responses.response(key, mode, ifNoneMatch));
         }
-        if (mode.equals(Optional.of(Mode.EPHEMERAL))) {
+        if (mode == Mode.EPHEMERAL) {
             throw ProblemException.badRequest(
                     "consistent=true is for persistent entries: of an ephemeral instance every node tells what"
                             + " it knows");
@@ -70,7 +69,7 @@ public record NativeInstanceResource(
         return registry.catchUp()
                 .thenApply(read -> read instanceof Outcome.Refused refused
                         ? Refusals.ofRead(refused).response()
-                        : responses.response(key, Optional.of(Mode.PERSISTENT), ifNoneMatch));
+                        : responses.response(key, Mode.PERSISTENT, ifNoneMatch));
     }
 
     /** The body is a Eureka registration in JSON, which may omit the application and the ID. */

@@ -31,14 +31,11 @@ record Renewal(InstanceKey key, OptionalLong dirty) {
             }
             List<Renewal> renewals = new ArrayList<>();
             while (json.nextToken() != JsonToken.END_ARRAY) {
-                if (renewals.size() == MOST) {
-                    throw new MalformedDocumentException("more than " + MOST + " renewals in one request");
-                }
+                require(renewals.size() < MOST, "more than " + MOST + " renewals in one request");
                 renewals.add(read(json, renewals.size()));
             }
-            if (json.nextToken() != JsonToken.END_OBJECT || json.nextToken() != null) {
-                throw new MalformedDocumentException("something follows the list 'renewals'; nothing else is known");
-            }
+            boolean ends = json.nextToken() == JsonToken.END_OBJECT && json.nextToken() == null;
+            require(ends, "something follows the list 'renewals'; nothing else is known");
             return renewals;
         } catch (IOException broken) {
             throw Json.malformed(broken);

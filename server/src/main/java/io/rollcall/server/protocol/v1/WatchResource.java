@@ -82,7 +82,7 @@ public record WatchResource(WatchHub hub, Executor longPolls) implements DirectR
                 new WatchFilter(namespace, names(request, "apps"), names(request, "vips"), names(request, "prefix"));
         String accept = request.getHeader("Accept");
         AcceptedTypes accepted = AcceptedTypes.read(accept == null ? "" : accept);
-        boolean document = accepted.json() > accepted.eventStream();
+        boolean document = accepted.json() > accepted.of("text", "event-stream");
         return new WatchRequest(
                 filter,
                 since(request),

@@ -62,7 +62,6 @@ public final class EurekaReplication implements Feature.Part {
 
     private volatile Set<PeerAddress> selves = Set.of();
     private volatile boolean begun;
-    private volatile boolean timedOut;
     /** Stays true, so that a Eureka server that appears later does not stop the reads of a ready node. */
     private volatile boolean wasSynchronized;
 
@@ -133,7 +132,7 @@ public final class EurekaReplication implements Feature.Part {
         lookups.after(BETWEEN_LOOKUPS, this::lookAgain);
         Duration patience = config.get(ReplicatorSettings.class).syncTimeout();
         loop.after(patience, () -> {
-            timedOut = true;
+            wasSynchronized = true;
             if (begun && !peers.haveCompared() && selves.size() < named().size()) {
                 log.warn(
                         "no Eureka server could be read within {} s, so this node starts without; check eureka-peers",
@@ -186,10 +185,7 @@ public final class EurekaReplication implements Feature.Part {
     @Override
     public boolean mayBeRead() {
         if (!wasSynchronized
-                && (!isConfigured()
-                        || timedOut
-                        || peers.haveCompared()
-                        || (begun && selves.size() == named().size()))) {
+                && (!isConfigured() || peers.haveCompared() || (begun && selves.size() == named().size()))) {
             wasSynchronized = true;
         }
         return wasSynchronized;

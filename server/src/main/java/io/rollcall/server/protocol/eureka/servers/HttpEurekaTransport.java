@@ -10,6 +10,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.CredentialsFile;
+import io.rollcall.server.platform.http.outgoing.PackedBody;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import java.io.IOException;
 import java.net.URI;
@@ -120,7 +121,7 @@ final class HttpEurekaTransport implements EurekaTransport {
             return new EurekaReply.Congested("it says 503: it has too much to do");
         }
         if (answer.status() < 200 || answer.status() >= 300) {
-            return new EurekaReply.Refused(answer.status(), explained(answer.status(), excerpt(answer)));
+            return new EurekaReply.Refused(answer.status(), explained(answer.status()) + quoted(answer.body()));
         }
         try {
             return new EurekaReply.Accepted(BatchJson.readResults(answer.body().unpacked(MAX_ANSWER_BYTES)));
@@ -129,22 +130,20 @@ final class HttpEurekaTransport implements EurekaTransport {
         }
     }
 
-    static String explained(int status, @Nullable String said) {
-        String looking =
-                switch (status) {
-                    case 401 ->
-                        "it asks for credentials: put user:password@ into its address, or use eureka-peers-credentials-file";
-                    case 403 -> "it does not let this node in";
-                    case 404 -> "there is no Eureka server at this path: does its address end as its clients have it?";
-                    case 301, 302, 303, 307, 308 -> "it leads elsewhere: put its own address into eureka-peers";
-                    default -> "it failed";
-                };
-        return said == null || said.isBlank() ? looking : looking + " (it says: " + said + ")";
+    static String explained(int status) {
+        return switch (status) {
+            case 401 ->
+                "it asks for credentials: put user:password@ into its address, or use eureka-peers-credentials-file";
+            case 403 -> "it does not let this node in";
+            case 404 -> "there is no Eureka server at this path: does its address end as its clients have it?";
+            case 301, 302, 303, 307, 308 -> "it leads elsewhere: put its own address into eureka-peers";
+            default -> "it failed";
+        };
     }
 
-    private static @Nullable String excerpt(PeerHttpClient.Answer answer) {
-        return answer.body().encoding().isEmpty()
-                ? Excerpt.of(new String(answer.body().bytes(), StandardCharsets.UTF_8), 100)
-                : null;
+    private static String quoted(PackedBody body) {
+        String said =
+                body.encoding().isEmpty() ? Excerpt.of(new String(body.bytes(), StandardCharsets.UTF_8), 100) : "";
+        return said.isBlank() ? "" : " (it says: " + said + ")";
     }
 }

@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.eureka.servers;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
@@ -16,7 +15,6 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -89,19 +87,17 @@ record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWi
         try (InputStream in = body) {
             if (response.statusCode() != 200) {
                 return RegistryCopy.failed("it answers " + response.statusCode() + " to apps/: "
-                        + HttpEurekaTransport.explained(response.statusCode(), null));
+                        + HttpEurekaTransport.explained(response.statusCode()));
             }
             boolean packed = response.headers()
                     .firstValue("Content-Encoding")
                     .filter("gzip"::equalsIgnoreCase)
                     .isPresent();
             InputStream plain = packed ? new LimitedInputStream(new GZIPInputStream(in, 65_536), MAX_BYTES) : in;
-            List<RegisteredInstance> instances = new ArrayList<>();
-            for (Application application : EurekaJson.readApplications(plain).applications()) {
-                application.instances().stream()
-                        .filter(RegistryDownload::isUsable)
-                        .forEach(instances::add);
-            }
+            List<RegisteredInstance> instances = EurekaJson.readApplications(plain).applications().stream()
+                    .flatMap(application -> application.instances().stream())
+                    .filter(RegistryDownload::isUsable)
+                    .toList();
             return new RegistryCopy(instances, "", body.count());
         } catch (MalformedDocumentException | IOException broken) {
             return RegistryCopy.failed(
