@@ -164,7 +164,7 @@ public final class AccessCommand {
     private static AccessFile change(
             Path file, Console console, Supplier<AccessFile> reading, UnaryOperator<AccessFile> change) {
         Runnable whenBusy = () -> console.err().println("Waiting for another command that changes " + file + ".");
-        try (UpdateLock unused = UpdateLock.of(file, whenBusy)) {
+        try (var unused = UpdateLock.of(file, whenBusy)) {
             AccessFile before = reading.get();
             change.apply(before).write(file);
             return before;

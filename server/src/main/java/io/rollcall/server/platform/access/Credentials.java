@@ -71,7 +71,7 @@ public final class Credentials {
         return name(
                 header,
                 (name, secret) ->
-                        known.hasName(name) || (GeneratedSecret.hasForm(secret) && !GeneratedSecret.hasForm(name)));
+                        !lines(name).isEmpty() || (GeneratedSecret.hasForm(secret) && !GeneratedSecret.hasForm(name)));
     }
 
     /** Same as {@link #claimedName} for a node without an access file, which can only hide what looks like a secret. */

@@ -2,14 +2,13 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Namespace;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownCallers {
     private final Map<Secret, AccessFile.Entry> generated = new HashMap<>();
-    private final Map<String, List<AccessFile.Entry>> chosen = new HashMap<>();
-    private final Map<String, List<AccessFile.Entry>> byName = new HashMap<>();
+    private final Map<String, List<AccessFile.Entry>> byName;
 
     private final Set<Identity> identities = new HashSet<>();
 
@@ -26,25 +24,18 @@ final class KnownCallers {
     private final Map<HeaderHash, AccessFile.Entry> checked = new ConcurrentHashMap<>();
 
     KnownCallers(AccessFile file) {
+        byName = file.entries().stream()
+                .collect(Collectors.groupingBy(entry -> entry.identity().name(), Collectors.toUnmodifiableList()));
         for (AccessFile.Entry entry : file.entries()) {
             identities.add(entry.identity());
-            byName.computeIfAbsent(entry.identity().name(), unused -> new ArrayList<>())
-                    .add(entry);
             if (entry.secret() instanceof GeneratedSecret) {
                 generated.put(entry.secret(), entry);
-            } else {
-                chosen.computeIfAbsent(entry.identity().name(), unused -> new ArrayList<>())
-                        .add(entry);
             }
         }
     }
 
-    boolean hasName(String name) {
-        return byName.containsKey(name);
-    }
-
     List<AccessFile.Entry> lines(String name) {
-        return List.copyOf(byName.getOrDefault(name, List.of()));
+        return byName.getOrDefault(name, List.of());
     }
 
     /** Whether a name other than the caller's has a pattern for an application, other than one that matches all. */
@@ -90,20 +81,19 @@ final class KnownCallers {
     }
 
     /** The lines of a name that have chosen passwords. */
-    List<AccessFile.Entry> chosen(@Nullable String name) {
-        return name == null ? List.of() : chosen.getOrDefault(name, List.of());
+    List<AccessFile.Entry> chosen(String name) {
+        return lines(name).stream()
+                .filter(line -> line.secret() instanceof ChosenSecret)
+                .toList();
     }
 
     /** The line that now has the name and secret of {@code entry}; null if there is none. */
     AccessFile.@Nullable Entry current(AccessFile.Entry entry) {
-        String name = entry.identity().name();
-        AccessFile.Entry same = generated.get(entry.secret());
-        if (same != null && same.identity().name().equals(name)) {
-            return same;
+        for (AccessFile.Entry line : lines(entry.identity().name())) {
+            if (line.secret().equals(entry.secret())) {
+                return line;
+            }
         }
-        return chosen(name).stream()
-                .filter(each -> Objects.equals(each.secret(), entry.secret()))
-                .findFirst()
-                .orElse(null);
+        return null;
     }
 }

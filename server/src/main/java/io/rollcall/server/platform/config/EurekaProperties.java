@@ -3,15 +3,14 @@ package io.rollcall.server.platform.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The properties of a Spring Cloud Eureka server, and what takes their place here. */
 final class EurekaProperties {
     /**
-     * @param names matches the names of properties in their {@linkplain #uniform uniform spelling}
+     * @param names a regular expression for the names of properties in their {@linkplain #uniform uniform spelling}
      * @param advice a clause that says what to do instead
      */
-    private record Row(Pattern names, String advice) {}
+    private record Row(String names, String advice) {}
 
     /** The first matching row counts. */
     private static final List<Row> ROWS = List.of(
@@ -36,30 +35,26 @@ final class EurekaProperties {
             use("eurekaserverdisabledelta", "delta.enabled, with the opposite value"),
             use("eurekaserverretentiontimeinmsindeltaqueue", "delta.retention"),
             use("eurekaserver(waittimeinmswhensyncempty|registrysync.*)", "sync.timeout"),
-            row("eurekaserver.*(remoteregion|otherregion).*", "Rollcall has no remote regions"),
-            row("eurekaserver.*responsecache.*", "it is not needed: an answer always has the node's latest write"),
-            row("eurekaserverevictioninterval.*", "it is not needed: an instance goes when its lease ends"),
-            row(
+            new Row("eurekaserver.*(remoteregion|otherregion).*", "Rollcall has no remote regions"),
+            new Row("eurekaserver.*responsecache.*", "it is not needed: an answer always has the node's latest write"),
+            new Row("eurekaserverevictioninterval.*", "it is not needed: an instance goes when its lease ends"),
+            new Row(
                     "eurekaserver(renewal.*threshold.*|expectedclientrenewal.*)",
                     "it is not needed: self-preservation counts evictions, not renewals"),
-            row("eureka(server|client|instance|dashboard|datacenter|environment).*", "it is not needed"),
-            row("(server|spring|management|logging).+", "it is not needed"));
+            new Row("eureka(server|client|instance|dashboard|datacenter|environment).*", "it is not needed"),
+            new Row("(server|spring|management|logging).+", "it is not needed"));
 
     private EurekaProperties() {}
 
     private static Row use(String names, String keys) {
-        return row(names, "use " + keys);
-    }
-
-    private static Row row(String names, String advice) {
-        return new Row(Pattern.compile(names), advice);
+        return new Row(names, "use " + keys);
     }
 
     /** Returns what to do instead of setting this property; empty if no Eureka server has such a property. */
     static Optional<String> advice(String name) {
         String uniform = uniform(name);
         return ROWS.stream()
-                .filter(row -> row.names.matcher(uniform).matches())
+                .filter(row -> uniform.matches(row.names))
                 .map(Row::advice)
                 .findFirst();
     }

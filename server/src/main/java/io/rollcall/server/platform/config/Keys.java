@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The configuration keys of every node; a feature declares its own. Settings of the
@@ -26,12 +24,12 @@ import java.util.function.Predicate;
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();
 
-    public static final Key<String> BIND = text(
+    public static final Key<String> BIND = add(Key.text(
             "bind",
             "127.0.0.1",
             "an address of this machine, or 0.0.0.0 for all",
             "Address to listen on. Any other than a loopback address needs `access.file` and `tls.*`, or `insecure`.",
-            text -> !text.isBlank());
+            text -> !text.isBlank()));
     public static final Key<Integer> PORT =
             add(Key.number("port", 8761, 0, 65_535, "Port to listen on; 0 picks a free one and prints it."));
     public static final Key<String> CONTEXT_PATH = add(new Key<>(
@@ -74,19 +72,19 @@ public final class Keys {
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = file(
             "tls.trusted-file",
             "Certificate (PEM) of the CA that signs the certificates of the other nodes, in place of those of Java. With it, peers found by `dns:` and `srv:` are called with https.");
-    public static final Key<List<String>> BROWSER_ORIGINS = parts(
+    public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
             "browser.origins",
             "",
             "http://host, https://host or either with a port, separated by commas",
             "Origins, beside the node's own, whose pages may change the registry: the address that browsers use when a proxy or a host name stands in front of the node.",
             Key.Kind.COMMAS,
-            ListValues::origins);
-    public static final Key<String> NAME = text(
+            ListValues::origins));
+    public static final Key<String> NAME = add(Key.text(
             "name",
             "rollcall",
             "1 to 64 letters, digits, dots, dashes and underscores",
             "Name of this node, the same at each start.",
-            text -> text.matches("[A-Za-z0-9._-]{1,64}"));
+            text -> text.matches("[A-Za-z0-9._-]{1,64}")));
     public static final Key<List<PeerSource>> PEERS = peers(
             "peers",
             AddressForm.NODE,
@@ -129,19 +127,19 @@ public final class Keys {
             "Applications whose instances are persistent unless the registration says otherwise.",
             ApplicationPattern::list,
             Key.Kind.COMMAS));
-    public static final Key<List<Member>> RAFT_MEMBERS = parts(
+    public static final Key<List<Member>> RAFT_MEMBERS = add(Key.parts(
             "raft.members",
             "",
             "name@host:port for each, separated by commas",
             "The nodes that hold the persistent entries, this one among them: the permanent name of each, and the address of its Raft port. If there are none, a node without `peers` holds them alone.",
             Key.Kind.COMMAS,
-            ListValues::members);
-    public static final Key<String> RAFT_CLUSTER = text(
+            ListValues::members));
+    public static final Key<String> RAFT_CLUSTER = add(Key.text(
             "raft.cluster",
             "rollcall",
             "1 to 255 characters",
             "Name of the Raft group, the same at all of `raft.members`; members that use another name are refused.",
-            text -> !text.isBlank() && text.length() <= 255);
+            text -> !text.isBlank() && text.length() <= 255));
     public static final Key<Optional<String>> RAFT_BIND = add(new Key<>(
             "raft.bind",
             "",
@@ -278,20 +276,20 @@ public final class Keys {
                     "Most memory for rendered answers in MiB, as far as the heap budget has room; 0 is a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network."));
-    public static final Key<CheckRules> HEALTH_CHECKS = parts(
+    public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
             "health.checks",
             "",
             CheckRules.FORM,
             "Which persistent entries are checked, and how, by application; an entry's metadata overrides it. See docs/persistent-entries.md#health-checks.",
             Key.Kind.SEMICOLONS,
-            CheckRules::parse);
-    public static final Key<AllowList> HEALTH_ALLOW = parts(
+            CheckRules::parse));
+    public static final Key<AllowList> HEALTH_ALLOW = add(Key.parts(
             "health.allow",
             "loopback, registrar",
             AllowList.FORMS,
             "What checks may connect to: `loopback` only for entries registered from loopback, `registrar` is the address that registered the entry.",
             Key.Kind.COMMAS,
-            AllowList::parse);
+            AllowList::parse));
     public static final Key<Integer> HEALTH_PARALLEL = add(
             Key.number("health.parallel", 64, 1, 1_000, "Persistent entries that are checked at once; others wait."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(
@@ -322,11 +320,6 @@ public final class Keys {
 
     private Keys() {}
 
-    private static Key<String> text(
-            String name, String fallback, String allowed, String meaning, Predicate<String> allows) {
-        return add(Key.text(name, fallback, allowed, meaning, allows));
-    }
-
     /** Returns the path with a slash at its start and none at its end; empty for the root. */
     private static String contextPath(String text) {
         String path = ("/" + text.strip()).replaceAll("/+", "/").replaceFirst("/$", "");
@@ -347,12 +340,7 @@ public final class Keys {
     }
 
     private static Key<List<PeerSource>> peers(String name, AddressForm form, String meaning) {
-        return parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form));
-    }
-
-    private static <T> Key<T> parts(
-            String name, String fallback, String allowed, String meaning, Key.Kind kind, Function<String, T> reading) {
-        return add(Key.parts(name, fallback, allowed, meaning, kind, reading));
+        return add(Key.parts(name, "", form.forms(), meaning, Key.Kind.PEERS, text -> PeerSource.parse(text, form)));
     }
 
     private static <T> Key<T> add(Key<T> key) {

@@ -4,7 +4,6 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.platform.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -75,16 +74,11 @@ public record Lookup(Dns dns, AddressForm form, String scheme) {
     /** Reads addresses, separated by line ends or commas, with or without quotes. A # begins a comment. */
     private static List<String> lines(Path file) throws IOException {
         try {
-            List<String> addresses = new ArrayList<>();
-            for (String line : TextFile.read(file, MAX_FILE_BYTES).lines()) {
-                String text = line.replaceFirst("#.*", "").replace("\"", "").strip();
-                for (String part : BETWEEN_ADDRESSES.split(text, -1)) {
-                    if (!part.isEmpty()) {
-                        addresses.add(part);
-                    }
-                }
-            }
-            return addresses;
+            return TextFile.read(file, MAX_FILE_BYTES).lines().stream()
+                    .map(line -> line.replaceFirst("#.*", "").replace("\"", "").strip())
+                    .flatMap(BETWEEN_ADDRESSES::splitAsStream)
+                    .filter(address -> !address.isEmpty())
+                    .toList();
         } catch (IOException unreadable) {
             throw new IOException(TextFile.reason(unreadable), unreadable);
         }

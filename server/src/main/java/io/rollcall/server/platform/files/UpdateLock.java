@@ -6,26 +6,21 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps other processes from changing a file between reading and replacing it. The lock is on a hidden file beside it,
  * which stays: the file itself is replaced, and a lock on it would be lost. There is no lock if this user may not write
  * to that folder.
  */
-public final class UpdateLock implements Closeable {
-    private final @Nullable FileChannel channel;
-
-    private UpdateLock(@Nullable FileChannel channel) {
-        this.channel = channel;
-    }
+public final class UpdateLock {
+    private UpdateLock() {}
 
     /**
-     * Waits until no other process holds the lock.
+     * Waits until no other process holds the lock. Closing the result releases it.
      *
      * @param whenBusy called before waiting
      */
-    public static UpdateLock of(Path file, Runnable whenBusy) throws IOException {
+    public static Closeable of(Path file, Runnable whenBusy) throws IOException {
         FileChannel channel;
         try {
             channel = FileChannel.open(
@@ -33,19 +28,12 @@ public final class UpdateLock implements Closeable {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE);
         } catch (FileSystemException notAllowed) {
-            return new UpdateLock(null);
+            return () -> {};
         }
         if (channel.tryLock() == null) {
             whenBusy.run();
             channel.lock();
         }
-        return new UpdateLock(channel);
-    }
-
-    @Override
-    public void close() throws IOException {
-        if (channel != null) {
-            channel.close();
-        }
+        return channel;
     }
 }

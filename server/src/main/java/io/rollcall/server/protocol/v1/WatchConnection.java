@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
+import io.rollcall.server.platform.http.connections.WhenWritable;
 import io.rollcall.server.registry.watch.WatchHub;
 import io.rollcall.server.registry.watch.WatchRequest;
 import io.rollcall.server.registry.watch.Watcher;
@@ -15,7 +16,6 @@ import java.util.concurrent.RejectedExecutionException;
 import org.glassfish.grizzly.CloseListener;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Closeable;
-import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.memory.Buffers;
@@ -128,17 +128,7 @@ final class WatchConnection implements WatcherConnection, CloseListener<Closeabl
 
     @Override
     public void whenWritable(Runnable task) {
-        out.notifyCanWrite(new WriteHandler() {
-            @Override
-            public void onWritePossible() {
-                task.run();
-            }
-
-            @Override
-            public void onError(Throwable gone) {
-                task.run();
-            }
-        });
+        out.notifyCanWrite(new WhenWritable(task));
     }
 
     @Override

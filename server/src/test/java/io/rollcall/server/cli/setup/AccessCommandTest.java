@@ -107,7 +107,7 @@ class AccessCommandTest {
     @SuppressWarnings("try") // The lock ends before the second command does.
     @Tag("system")
     void two_commands_at_the_same_time_both_change_the_file() throws IOException {
-        try (UpdateLock first = UpdateLock.of(file(), () -> {});
+        try (var first = UpdateLock.of(file(), () -> {});
                 TestProcess second =
                         CommandProcess.start("access", "add", "joe", "read", "--file", file().toString())) {
             second.awaitLine(Pattern.compile("Waiting for another command that changes"), Duration.ofSeconds(60));

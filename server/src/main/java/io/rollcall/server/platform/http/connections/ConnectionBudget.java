@@ -12,11 +12,11 @@ import java.util.function.LongSupplier;
 import org.glassfish.grizzly.CloseListener;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Closeable;
+import org.glassfish.grizzly.IOEvent;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.nio.NIOConnection;
-import org.glassfish.grizzly.nio.NIOTransport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,16 +84,8 @@ final class ConnectionBudget extends BaseFilter {
 
     /** Closes a connection on its own thread. Its close listeners must not run under the caller's locks. */
     private static void disconnect(NIOConnection connection) {
-        ((NIOTransport) connection.getTransport())
-                .getSelectorHandler()
-                .enque(
-                        connection.getSelectorRunner(),
-                        () -> {
-                            // A graceful close would wait until the client has read everything.
-                            connection.terminateSilently();
-                            return true;
-                        },
-                        null);
+        // A graceful close would wait until the client has read everything.
+        connection.executeInEventThread(IOEvent.NONE, connection::terminateSilently);
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.nio.NIOConnection;
 
@@ -59,17 +58,7 @@ public final class PacedStream extends OutputStream {
         }
         CountDownLatch read = new CountDownLatch(1);
         connection.setMaxAsyncWriteQueueSize(PIECE_BYTES);
-        connection.notifyCanWrite(new WriteHandler() {
-            @Override
-            public void onWritePossible() {
-                read.countDown();
-            }
-
-            @Override
-            public void onError(Throwable gone) {
-                read.countDown();
-            }
-        });
+        connection.notifyCanWrite(new WhenWritable(read::countDown));
         try {
             int stalledSeconds = 0;
             while (!read.await(1, TimeUnit.SECONDS)) {

@@ -2,10 +2,8 @@ package io.rollcall.server.platform.http.guard;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,20 +14,15 @@ import org.jspecify.annotations.Nullable;
  * loaded (DNS rebinding). The rule therefore accepts only {@code localhost} and IP addresses, unless changes need
  * credentials: a browser does not send those of one name to another.
  */
-final class PageOrigins {
+record PageOrigins(List<String> listed, boolean asksWhoCalls) {
     private static final Pattern ORIGIN =
             Pattern.compile("(https?)://(\\[[0-9a-f:.]+]|[^/?#@:\\[\\]]+)(?::([0-9]{1,5}))?");
 
     /** Matches localhost and IP addresses. A browser writes every IPv4 address in this form. */
     private static final Pattern NOT_A_NAME = Pattern.compile("localhost|[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+]");
 
-    private final Set<String> listed;
-
-    private final boolean asksWhoCalls;
-
-    PageOrigins(List<String> listed, boolean asksWhoCalls) {
-        this.asksWhoCalls = asksWhoCalls;
-        this.listed = listed.stream().map(PageOrigins::plain).collect(Collectors.toUnmodifiableSet());
+    PageOrigins {
+        listed = listed.stream().map(PageOrigins::plain).toList();
     }
 
     /** Says why a page may not change the registry; null if it may. The page was sent to {@code scheme://host}. */

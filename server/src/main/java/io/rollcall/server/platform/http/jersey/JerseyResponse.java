@@ -131,11 +131,7 @@ final class JerseyResponse implements ContainerResponseWriter {
         // on a slow client.
         connection.setMaxAsyncWriteQueueSize(Integer.MAX_VALUE);
         var status = answer.getStatusInfo();
-        if (status.getReasonPhrase() == null) {
-            response.setStatus(status.getStatusCode());
-        } else {
-            response.setStatus(status.getStatusCode(), status.getReasonPhrase());
-        }
+        response.setStatus(status.getStatusCode(), status.getReasonPhrase());
         response.setContentLengthLong(length);
         for (Map.Entry<String, List<String>> header : answer.getStringHeaders().entrySet()) {
             for (String value : header.getValue()) {

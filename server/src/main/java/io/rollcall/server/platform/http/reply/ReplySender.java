@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http.reply;
 import io.rollcall.server.platform.Environment.HttpTuning;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.UnreadData;
+import io.rollcall.server.platform.http.connections.WhenWritable;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.http.workers.Workers;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
-import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
 import org.glassfish.grizzly.http.HttpContent;
 import org.glassfish.grizzly.http.HttpRequestPacket;
@@ -140,17 +140,7 @@ public record ReplySender(Workers workers, InFlight inFlight, HttpTuning tuning)
             StalledClientCheck.begin(connection, response, this);
         }
         if (response.isSuspended()) {
-            out.notifyCanWrite(new WriteHandler() {
-                @Override
-                public void onWritePossible() {
-                    finish(response);
-                }
-
-                @Override
-                public void onError(Throwable gone) {
-                    finish(response);
-                }
-            });
+            out.notifyCanWrite(new WhenWritable(() -> finish(response)));
         }
     }
 
