@@ -1,7 +1,6 @@
 package io.rollcall.replication;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.distro.AntiEntropy;
 import io.rollcall.replication.distro.Synchronizer;
 import io.rollcall.replication.peer.ClusterView;
@@ -13,12 +12,9 @@ import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.peer.WriteSender;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.KnownNode;
-import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +48,6 @@ public final class PeerReplicator {
     private static final Duration FINISH_POLL = Duration.ofMillis(10);
 
     private final Replica replica;
-    private final ReplicaParts parts;
     private final Loop loop;
     private final RandomGenerator random;
     private final ReplicatorSettings settings;
@@ -80,7 +75,6 @@ public final class PeerReplicator {
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery,
             LongConsumer acknowledged) {
         this.replica = replica;
-        this.parts = replica.parts();
         this.loop = loop;
         this.random = random;
         this.settings = settings;
@@ -89,45 +83,25 @@ public final class PeerReplicator {
         this.synchronizer = new Synchronizer(replica, links, loop, settings.syncTimeout());
         this.antiEntropy = new AntiEntropy(replica, links, loop);
         this.requests = new PeerRequestHandler(replica, links, synchronizer, loop, settings.partBytes(), delivery);
-        replica.protocol().onWrite(write -> {
-            // Without peers nothing is queued: a peer that joins later copies all records.
-            if (configured) {
-                writes.offer(write);
-            }
-        });
-        RenewalForwarder renewals = new RenewalForwarder(this, links, loop, settings.forwardTimeout());
-        parts.lock.run(() -> {
+        RenewalForwarder renewals = new RenewalForwarder(replica, links, loop, settings.forwardTimeout());
+        replica.runLocked(parts -> {
+            parts.writer.onWrite(write -> {
+                // Without peers nothing is queued: a peer that joins later copies all records.
+                if (configured) {
+                    writes.offer(write);
+                }
+            });
             parts.takeovers.onForward(renewals::offer);
             parts.claims.onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
         });
     }
 
-    /** Acts on the home's answer to a forwarded renewal; null if there is none. */
-    void homeAnswered(InstanceKey key, @Nullable Result answer) {
-        if (answer instanceof Result.Renewed) {
-            replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
-        } else if (answer instanceof Result.NotFound) {
-            // 404: the peer lacks the instance, or has an older one. It gets the full registration.
-            replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
-            parts.lock.run(() -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN));
-        } else if (answer instanceof Result.Conflict conflict) {
-            // 409: the peer has a newer copy, which replaces the one here.
-            replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            parts.lock.run(() -> {
-                parts.merger.merge(conflict.held());
-                parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
-            });
-        } else {
-            parts.lock.run(() -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED));
-        }
-    }
-
     private void claim(NodeId home, PeerRequest.Claims claims) {
         PeerLink link = links.answering(home);
         if (link == null) {
-            parts.lock.run(() -> parts.claims.ended(home, claims, null));
+            replica.runLocked(parts -> parts.claims.ended(home, claims, null));
         } else {
-            links.send(link, claims, answer -> parts.lock.run(() -> parts.claims.ended(home, claims, answer)));
+            links.send(link, claims, answer -> replica.runLocked(parts -> parts.claims.ended(home, claims, answer)));
         }
     }
 

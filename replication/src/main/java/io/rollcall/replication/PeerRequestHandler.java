@@ -8,7 +8,6 @@ import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.ReplicaParts;
 import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.MalformedMessageException;
@@ -26,7 +25,6 @@ final class PeerRequestHandler {
     private static final Duration ON_THEIR_WAY = Duration.ofMillis(300);
 
     private final Replica replica;
-    private final ReplicaParts parts;
     private final PeerLinks links;
     private final Synchronizer synchronizer;
     private final Loop loop;
@@ -42,7 +40,6 @@ final class PeerRequestHandler {
             int partBytes,
             Function<PeerRequest.DeliveryQuery, PeerAnswer.Watching> delivery) {
         this.replica = replica;
-        this.parts = replica.parts();
         this.links = links;
         this.synchronizer = synchronizer;
         this.loop = loop;
@@ -59,7 +56,8 @@ final class PeerRequestHandler {
         PeerAnswer answer = replica.fenced()
                 .<PeerAnswer>map(PeerAnswer.Declined::new)
                 .orElseGet(() -> answer(kind, from.sender(), from.message()));
-        long newest = replica.protocol().newestLife(from.sender().name());
+        String name = from.sender().name();
+        long newest = replica.callLocked(parts -> parts.cluster.newestIncarnation(name));
         return PeerCodec.encode(replica.self(), newest, answer);
     }
 
@@ -67,15 +65,16 @@ final class PeerRequestHandler {
         links.requested(sender);
         return switch (kind) {
             case BATCH -> receive(sender, (PeerRequest.Batch) request);
-            case PULL -> parts.lock.call(() -> new PullSource(parts).part((PeerRequest.Pull) request, partBytes));
-            case DIGEST -> {
-                parts.lock.run(() -> parts.state.agreeOnDigestKey(((PeerRequest.Digest) request).key()));
-                yield parts.lock.call(new Reconciler(parts)::root);
-            }
-            case BUCKETS -> parts.lock.call(() -> new Reconciler(parts).list((PeerRequest.Buckets) request));
-            case REPAIR -> parts.lock.call(() -> new Reconciler(parts).repair((PeerRequest.Repair) request));
-            case FORWARD -> parts.lock.call(() -> parts.takeovers.renew(sender, (PeerRequest.Forward) request));
-            case CLAIM -> parts.lock.call(() -> parts.claims.judge(sender, (PeerRequest.Claims) request));
+            case PULL -> replica.callLocked(parts -> new PullSource(parts).part((PeerRequest.Pull) request, partBytes));
+            case DIGEST ->
+                replica.callLocked(parts -> {
+                    parts.state.agreeOnDigestKey(((PeerRequest.Digest) request).key());
+                    return new Reconciler(parts).root();
+                });
+            case BUCKETS -> replica.callLocked(parts -> new Reconciler(parts).list((PeerRequest.Buckets) request));
+            case REPAIR -> replica.callLocked(parts -> new Reconciler(parts).repair((PeerRequest.Repair) request));
+            case FORWARD -> replica.callLocked(parts -> parts.takeovers.renew(sender, (PeerRequest.Forward) request));
+            case CLAIM -> replica.callLocked(parts -> parts.claims.judge(sender, (PeerRequest.Claims) request));
             case INQUIRY -> new PeerAnswer.Insight(inquiries.apply(((PeerRequest.Inquiry) request).question()));
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
         };
@@ -87,13 +86,13 @@ final class PeerRequestHandler {
                 links.summarized(sender, summary);
             }
         }
-        PeerStreams.Received received = replica.protocol().receive(sender, batch);
+        PeerStreams.Received received = replica.callLocked(parts -> parts.streams.receive(sender, batch));
         Vector missing = received.lacking();
         if (received.gap()) {
             loop.execute(() -> synchronizer.pullFrom(sender));
         } else if (!missing.reached().isEmpty()) {
             loop.after(ON_THEIR_WAY, () -> {
-                if (!replica.protocol().lacking(missing).reached().isEmpty()) {
+                if (!replica.lacking(missing).reached().isEmpty()) {
                     synchronizer.pullFrom(sender);
                 }
             });

@@ -30,8 +30,8 @@ public final class AntiEntropy {
             return;
         }
         comparing = true;
-        DigestRound round = new DigestRound(new Reconciler(replica.parts()), link.equals(suspect));
-        step(link, round, replica.parts().lock.call(round::open));
+        DigestRound round = new DigestRound(replica.callLocked(Reconciler::new), link.equals(suspect));
+        step(link, round, replica.callLocked(parts -> round.open()));
     }
 
     private @Nullable PeerLink nextPeer() {
@@ -49,7 +49,7 @@ public final class AntiEntropy {
                 end(link, DigestRound.Step.Ended.UNANSWERED);
                 return;
             }
-            DigestRound.Step step = replica.parts().lock.call(() -> round.next(answer.sender(), answer.message()));
+            DigestRound.Step step = replica.callLocked(parts -> round.next(answer.sender(), answer.message()));
             if (step instanceof DigestRound.Step.Ask ask) {
                 step(link, round, ask.request());
             } else if (step instanceof DigestRound.Step.Ended end) {

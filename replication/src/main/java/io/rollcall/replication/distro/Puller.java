@@ -61,13 +61,13 @@ final class Puller {
     /** Abandons the pull. The next one starts from the beginning. */
     void abandon() {
         running = null;
-        replica.protocol().abandonPull();
+        replica.runLocked(parts -> parts.streams.abandonPull());
     }
 
     /** One pull. It ignores answers that arrive after it was abandoned. */
     final class Pull {
         private final NodeId self = replica.self();
-        private final Vector seen = replica.protocol().vector();
+        private final Vector seen = replica.vector();
         /** The incomplete ranges: one until the first part has arrived. */
         private final List<PullRange> ranges = new ArrayList<>(List.of(PullRange.all()));
 
@@ -79,7 +79,7 @@ final class Puller {
         /** Whether a request failed. The pull then waits for the others, and ends. */
         private boolean failing;
 
-        private int parts;
+        private int partsTaken;
         private Consumer<End> whenEnded = end -> {};
 
         /** Returns the ranges whose next part is to be requested now. */
@@ -110,13 +110,13 @@ final class Puller {
             start = least;
             ready &= part.ready();
             whole |= part.whole();
-            parts++;
+            partsTaken++;
             ranges.removeIf(each -> each.left() == 0);
             boolean last = ranges.isEmpty();
             if (!last && !failing) {
                 requestNext.run();
             }
-            replica.protocol().adopt(part, from, least, last);
+            replica.runLocked(parts -> parts.streams.merge(part, from, least, last));
             // If another part was requested, its answer ends an outdated pull. Ending it here could start a second pull
             // beside it.
             if (last && isOutdated()) {
@@ -131,7 +131,7 @@ final class Puller {
                 whenEnded.accept(ready ? End.COMPLETE : End.FROM_UNREADY);
             } else if (failing) {
                 endIfQuiet();
-            } else if (parts % PARTS_PER_LOG_LINE == 0) {
+            } else if (partsTaken % PARTS_PER_LOG_LINE == 0) {
                 int left = ranges.stream().mapToInt(PullRange::left).sum();
                 log.info(
                         "copying from {}: {} instances, {} of {} buckets left",

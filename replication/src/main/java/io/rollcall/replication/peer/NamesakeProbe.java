@@ -53,10 +53,7 @@ public final class NamesakeProbe {
             sentAt = now;
             // Only the last bucket, because the records in the answer are not used.
             Cursor last = new Cursor(Bucket.COUNT - 1, null);
-            links.send(
-                    links.random(peers),
-                    new PeerRequest.Pull(replica.protocol().vector(), false, last),
-                    this::answered);
+            links.send(links.random(peers), new PeerRequest.Pull(replica.vector(), false, last), this::answered);
         }
     }
 

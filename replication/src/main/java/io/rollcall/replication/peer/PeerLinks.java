@@ -207,8 +207,8 @@ public final class PeerLinks {
         NodeId node = link.node();
         if (node != null && link.lost(loss)) {
             switch (loss) {
-                case SILENT -> replica.protocol().silenced(node);
-                case REFUSED -> replica.protocol().refused(node);
+                case SILENT -> replica.runLocked(parts -> parts.silentHomes.unresponsive(node));
+                case REFUSED -> replica.runLocked(parts -> parts.silentHomes.refused(node));
                 case UNCLEAR -> {}
             }
         }
@@ -234,7 +234,8 @@ public final class PeerLinks {
                                     + " its `peers`, and can it be reached from there?");
         }
         if (answer.newestOfReceiver() > replica.self().incarnation()) {
-            replica.protocol().namesake(answer.newestOfReceiver());
+            NodeId namesake = new NodeId(replica.self().name(), answer.newestOfReceiver());
+            replica.runLocked(parts -> parts.identity.namesakeReported(namesake, 0));
         }
     }
 

@@ -8,6 +8,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.replica.request.ClientChange;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
@@ -22,32 +24,34 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.wire.OutboxItem;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time; its
- * {@link #protocol} processes the messages of other nodes. It sends nothing itself: the {@code PeerReplicator} does.
+ * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time. The
+ * {@code PeerReplicator} exchanges the messages with other nodes, and applies them through {@link #callLocked}.
  *
  * <p>This class is the facade of the {@link ReplicaParts}, and guards them by one lock. The lock determines the order of
  * this node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home,
- * and reads of listed instances, take no lock. Any thread may call any method.
+ * and reads of listed instances, take no lock. Any thread may call any method. Most operations take some microseconds,
+ * so the lock is this object's monitor: a thread that finds it taken spins for a moment before it sleeps.
  */
 public final class Replica {
     private final ReplicaParts parts;
-    private final ReplicaLock lock;
     private final ReplicaState state;
     private final LeaseReport leaseReport;
     private final LockedReplica snapshot;
-    private final ReplicationProtocol protocol;
 
     /** Who causes the present changes. Guarded by the lock. */
     private Supplier<String> author = author(RequestOrigin.CLIENT);
@@ -77,11 +81,9 @@ public final class Replica {
             ChangeListener listener,
             PersistentKeys persistent) {
         parts = new ReplicaParts(self, settings, wall, nanos, digestKey, listener, persistent);
-        lock = parts.lock;
         state = parts.state;
         leaseReport = new LeaseReport(state);
         snapshot = new LockedReplica(state, parts.coverage);
-        protocol = new ReplicationProtocol(parts);
     }
 
     /** Sets the limits for all later changes. */
@@ -92,21 +94,19 @@ public final class Replica {
     // Requests of clients
 
     /** Runs requests under the lock, as one step. The name of their author is computed only if an event needs it. */
-    public <T> T onBehalfOf(Supplier<String> name, Supplier<T> requests) {
-        return lock.call(() -> {
-            Supplier<String> before = author;
-            author = name;
-            try {
-                return requests.get();
-            } finally {
-                author = before;
-            }
-        });
+    public synchronized <T> T onBehalfOf(Supplier<String> name, Supplier<T> requests) {
+        Supplier<String> before = author;
+        author = name;
+        try {
+            return requests.get();
+        } finally {
+            author = before;
+        }
     }
 
     /** Names who causes the event that a listener receives; empty if the registry itself does. */
-    public String author() {
-        return lock.call(() -> author.get());
+    public synchronized String author() {
+        return author.get();
     }
 
     /**
@@ -203,11 +203,9 @@ public final class Replica {
     }
 
     /** Processes a request unless this node is fenced. */
-    private RequestOutcome process(Supplier<RequestOutcome> request) {
-        return lock.call(() -> {
-            String reason = parts.identity.fenced();
-            return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
-        });
+    private synchronized RequestOutcome process(Supplier<RequestOutcome> request) {
+        String reason = parts.identity.fenced();
+        return reason == null ? request.get() : new RequestOutcome.NotReady(reason);
     }
 
     /**
@@ -219,8 +217,8 @@ public final class Replica {
     }
 
     /** Sets the listener for what happens to single instances, whoever causes it. */
-    public void onInstanceEvent(InstanceEventListener listener) {
-        lock.run(() -> state.events().setListener(listener));
+    public synchronized void onInstanceEvent(InstanceEventListener listener) {
+        state.events().setListener(listener);
     }
 
     // Keys with a persistent entry
@@ -230,16 +228,16 @@ public final class Replica {
      * refutes this, but a later registration is newer. Several nodes may do it at once. Eureka servers are not
      * notified. Returns whether there was an instance and this node takes writes.
      */
-    public boolean supersede(InstanceKey key) {
-        return lock.call(() -> parts.notes.supersede(key));
+    public synchronized boolean supersede(InstanceKey key) {
+        return parts.notes.supersede(key);
     }
 
     /**
      * Sets the status that a health check found for a persistent key, or removes it if null. A note is replicated like
      * an override. Nothing is written if the key is not persistent; an operator's override stays.
      */
-    public void note(InstanceKey key, @Nullable InstanceStatus status) {
-        lock.run(() -> parts.notes.note(key, status));
+    public synchronized void note(InstanceKey key, @Nullable InstanceStatus status) {
+        parts.notes.note(key, status);
     }
 
     /** Returns the note of a persistent key, or the override of any other key; null if there is none. Takes no lock. */
@@ -258,22 +256,20 @@ public final class Replica {
      * Compares an instance from a Eureka server's answer with this replica. Such an answer may be half a minute old:
      * only newer content counts. Persistent keys are ignored.
      */
-    public EurekaReconciliation.Result compare(RegisteredInstance theirs) {
-        return lock.call(() -> parts.eureka.compare(theirs));
+    public synchronized EurekaReconciliation.Result compare(RegisteredInstance theirs) {
+        return parts.eureka.compare(theirs);
     }
 
     // Time
 
     /** Does what is due; call it several times a second. Returns how long the process was paused since, or zero. */
-    public Duration tick() {
-        return lock.call(() -> {
-            Duration paused = state.clock().tick();
-            // After a pause, the renewals that have been waiting are processed first.
-            if (paused.isZero() && parts.identity.fenced() == null) {
-                removeExpired();
-            }
-            return paused;
-        });
+    public synchronized Duration tick() {
+        Duration paused = state.clock().tick();
+        // After a pause, the renewals that have been waiting are processed first.
+        if (paused.isZero() && parts.identity.fenced() == null) {
+            removeExpired();
+        }
+        return paused;
     }
 
     private void removeExpired() {
@@ -289,13 +285,13 @@ public final class Replica {
     }
 
     /** Releases the expired leases that self-preservation holds in one namespace; the next tick evicts them. */
-    public void releaseProtection(Namespace namespace) {
-        lock.run(() -> parts.preservation.release(namespace));
+    public synchronized void releaseProtection(Namespace namespace) {
+        parts.preservation.release(namespace);
     }
 
     /** Releases the instances of all silent nodes, in every namespace. */
-    public void releaseSilentHomes() {
-        lock.run(parts.preservation::releaseSilentHomes);
+    public synchronized void releaseSilentHomes() {
+        parts.preservation.releaseSilentHomes();
     }
 
     /** The part of {@link #protection()} that concerns one namespace. Takes no lock. */
@@ -329,12 +325,9 @@ public final class Replica {
         return state.table().bytes() + parts.expiry.bytes();
     }
 
-    public ReplicationProtocol protocol() {
-        return protocol;
-    }
-
-    public ReplicaParts parts() {
-        return parts;
+    /** All records, live ones and tombstones, in no particular order. */
+    public synchronized Collection<RegistryRecord> records() {
+        return state.table().all();
     }
 
     public LeaseReport leases() {
@@ -346,8 +339,8 @@ public final class Replica {
     }
 
     /** Runs {@code reader} under the lock, so that nothing changes meanwhile. It must return quickly. */
-    public void readLocked(Consumer<LockedReplica> reader) {
-        lock.run(() -> reader.accept(snapshot));
+    public synchronized void readLocked(Consumer<LockedReplica> reader) {
+        reader.accept(snapshot);
     }
 
     public ReplicationCounters counters() {
@@ -355,11 +348,39 @@ public final class Replica {
     }
 
     /** Returns every known node as this one sees it, without former incarnations. */
-    public List<KnownNode> nodes() {
-        return lock.call(() -> parts.cluster.nodes(parts.preservation.homes()));
+    public synchronized List<KnownNode> nodes() {
+        return parts.cluster.nodes(parts.preservation.homes());
     }
 
     // State of this node in the cluster
+
+    /** Runs a step of the replication under the lock. Only for this module. */
+    public synchronized <T> T callLocked(Function<ReplicaParts, T> step) {
+        return step.apply(parts);
+    }
+
+    public synchronized void runLocked(Consumer<ReplicaParts> step) {
+        step.accept(parts);
+    }
+
+    /** The sequence number of this node's last write, 0 if there is none yet. */
+    public synchronized long lastSeq() {
+        return state.table().lastSeq();
+    }
+
+    public synchronized Vector vector() {
+        return state.table().vector();
+    }
+
+    /** Returns the writes of {@code progress} that this node has not merged. */
+    public synchronized Vector lacking(Vector progress) {
+        return parts.streams.lacking(progress);
+    }
+
+    /** Returns this node's progress with every writer. */
+    public synchronized OutboxItem.Summary summary() {
+        return parts.cluster.summary(parts.preservation.homes());
+    }
 
     /** The records of peers that this node lacks because its heap is too small. */
     public Shortfall shortfall() {
@@ -372,8 +393,8 @@ public final class Replica {
     }
 
     /** Records that the first sync begins, or that it has ended. */
-    public void synced(boolean ended) {
-        lock.run(() -> parts.identity.setSynced(ended));
+    public synchronized void synced(boolean ended) {
+        parts.identity.setSynced(ended);
     }
 
     /** Returns why this node takes no writes: another process has its name. Empty if it does. */

@@ -43,17 +43,16 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/** Wires the parts of a {@link Replica}. Only for this module, which uses them under {@link #lock}. */
+/** Wires the parts of a {@link Replica}. Only for this module, which uses them in {@link Replica#callLocked}. */
 public final class ReplicaParts {
     /** A longer time between two ticks means that the process was paused. */
     private static final Duration LONGEST_TICK = Duration.ofMillis(1_500);
 
-    public final ReplicaLock lock = new ReplicaLock();
     public final ReplicaState state;
     public final SilentHomes silentHomes;
+    public final RecordWriter writer;
     final VisibilityScan visibility;
     final RecordExpiry expiry;
-    final RecordWriter writer;
 
     // Other nodes
     public final Coverage coverage;
@@ -63,7 +62,7 @@ public final class ReplicaParts {
     public final TakeoverRules takeovers;
     public final ReplacementClaims claims;
     public final Shortfall shortfall;
-    final ClusterStatus cluster;
+    public final ClusterStatus cluster;
     final SelfPreservation preservation;
 
     // Requests of clients

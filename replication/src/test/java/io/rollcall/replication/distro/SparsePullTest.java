@@ -23,7 +23,7 @@ class SparsePullTest {
         for (int i = 0; i < 30_000; i++) {
             node.register(up("i" + i));
         }
-        Vector seen = node.replica.protocol().vector();
+        Vector seen = node.replica.vector();
         for (int i = 0; i < 30_000; i += 10) {
             node.cancel("i" + i);
         }
@@ -32,7 +32,7 @@ class SparsePullTest {
         int parts = 0;
         do {
             PeerAnswer.Part part =
-                    new PullSource(node.replica.parts()).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
+                    node.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
             assertThat(part.next() == null || part.next().isAfter(from(next))).isTrue();
             next = part.next();
             records.addAll(part.records());

@@ -26,8 +26,8 @@ final class PlantedFaults {
 
     private static final Mutant.Patch ANSWERS_MINDED = new Mutant.Patch(
             "RenewalForwarder.java",
-            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) {",
-            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) { if (loop != null) { return; }");
+            "private void end(PeerRequest.Forward request, List<Result> results) {",
+            "private void end(PeerRequest.Forward request, List<Result> results) { if (loop != null) { return; }");
 
     private PlantedFaults() {}
 
@@ -374,8 +374,8 @@ final class PlantedFaults {
                                 "refusal-taken-for-silence",
                                 "an instance that died with its home's process stays listed beyond its lease",
                                 "PeerLinks.java",
-                                "case REFUSED -> replica.protocol().refused(node);",
-                                "case REFUSED -> replica.protocol().silenced(node);")
+                                "case REFUSED -> replica.runLocked(parts -> parts.silentHomes.refused(node));",
+                                "case REFUSED -> replica.runLocked(parts -> parts.silentHomes.unresponsive(node));")
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "silence-not-sent-to-new-nodes",

@@ -27,8 +27,8 @@ public final class ReadStreams {
     }
 
     private static PeerAnswer.Part read(TestNode node) {
-        return new PullSource(node.replica.parts())
-                .part(new PeerRequest.Pull(Vector.EMPTY, false, null), Integer.MAX_VALUE);
+        PeerRequest.Pull all = new PeerRequest.Pull(Vector.EMPTY, false, null);
+        return node.replica.callLocked(parts -> new PullSource(parts).part(all, Integer.MAX_VALUE));
     }
 
     public static InstanceRecord instance(TestNode node, String id) {

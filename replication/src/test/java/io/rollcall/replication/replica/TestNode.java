@@ -22,6 +22,7 @@ import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -82,11 +83,15 @@ public final class TestNode {
 
     /** Merges records as if they came from a peer. */
     public void merge(RegistryRecord... records) {
-        replica.protocol().merge(List.of(records));
+        merge(List.of(records));
+    }
+
+    public void merge(Collection<RegistryRecord> records) {
+        replica.runLocked(parts -> parts.streams.merge(records));
     }
 
     public PeerStreams.Received hear(NodeId peer, OutboxItem item) {
-        return replica.protocol().receive(peer, new PeerRequest.Batch(List.of(item)));
+        return replica.callLocked(parts -> parts.streams.receive(peer, new PeerRequest.Batch(List.of(item))));
     }
 
     /** Sets the wall clock of the machine to another time. */

@@ -130,6 +130,7 @@ public final class ClusterStatus {
         return vouches.isAlive(home, state.now(), large ? limit.multipliedBy(3).dividedBy(2) : limit);
     }
 
+    /** Returns the latest known incarnation of a node's name, 0 if none. */
     public long newestIncarnation(String name) {
         NodeId self = table.self();
         return name.equals(self.name()) ? self.incarnation() : vouches.newest(name);

@@ -83,6 +83,7 @@ public final class NodeIdentity {
         return fenced;
     }
 
+    /** Counts another round of summaries. */
     public void countBeat() {
         beat++;
     }

@@ -130,6 +130,12 @@ public record PeerStreams(
 
     // Pulls
 
+    /**
+     * Merges the part of a pull after {@code from}.
+     *
+     * @param start the least vector of all parts so far
+     * @param last whether all other parts were merged before
+     */
     public void merge(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
         state.agreeOnDigestKey(part.key());
         NodeId self = state.table().self();

@@ -31,6 +31,7 @@ public final class RecordWriter {
         this.table = state.table();
     }
 
+    /** Sets the listener for own writes, called in order before the operation returns. It must return quickly. */
     public void onWrite(Consumer<OwnWrite> newListener) {
         listener = newListener;
     }

@@ -57,6 +57,7 @@ public final class SilentHomes {
         this.limitNanos = state.settings().silentHome().toNanos();
     }
 
+    /** Records that a home that had answered neither answers nor refuses connections. */
     public void unresponsive(NodeId home) {
         Found known = found.get(home);
         if (limitNanos > 0 && (known == null || known.silence == Silence.HELD)) {
@@ -64,7 +65,7 @@ public final class SilentHomes {
         }
     }
 
-    /** A silence that began more than {@link #LATE_BEATS} ago continues. */
+    /** Records that a home refuses connections. A silence that began more than {@link #LATE_BEATS} ago continues. */
     public void refused(NodeId home) {
         if (vouches.isAlive(home, state.now(), LATE_BEATS)) {
             end(home, "the node has answered since");

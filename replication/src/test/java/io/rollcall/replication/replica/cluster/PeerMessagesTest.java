@@ -52,7 +52,7 @@ class PeerMessagesTest {
     void a_node_that_has_written_nothing_is_known_once_it_speaks() {
         hear(summary(new Progress(PEER, 0, 1)));
         assertThat(node.replica.nodes()).extracting(KnownNode::id).contains(PEER);
-        assertThat(node.replica.protocol().summary().writers())
+        assertThat(node.replica.summary().writers())
                 .extracting(Progress::writer)
                 .contains(PEER);
     }
@@ -66,7 +66,7 @@ class PeerMessagesTest {
         PeerStreams.Received received = hear(push(2, new Write.Whole(evicted), named));
 
         assertThat(received.gap()).isTrue();
-        assertThat(node.replica.protocol().vector().of(PEER)).isOne();
+        assertThat(node.replica.vector().of(PEER)).isOne();
     }
 
     @Test

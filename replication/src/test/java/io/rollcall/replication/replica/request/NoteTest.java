@@ -49,12 +49,12 @@ class NoteTest {
     @Test
     void an_unchanged_note_is_not_written_again() {
         node.replica.note(key("a"), null);
-        assertThat(node.replica.protocol().lastSeq()).isZero();
+        assertThat(node.replica.lastSeq()).isZero();
         node.replica.note(key("a"), DOWN);
         node.replica.note(key("a"), DOWN);
-        assertThat(node.replica.protocol().lastSeq()).isOne();
+        assertThat(node.replica.lastSeq()).isOne();
         node.replica.note(key("a"), UP);
-        assertThat(node.replica.protocol().lastSeq()).isEqualTo(2);
+        assertThat(node.replica.lastSeq()).isEqualTo(2);
         assertThat(elsewhere.noted).hasSize(2);
     }
 
@@ -84,8 +84,8 @@ class NoteTest {
         third.persistentKeys.keep("a");
         node.replica.note(key("a"), DOWN);
         long stamp = record().stamp();
-        second.replica.protocol().merge(ReadStreams.all(node));
-        third.replica.protocol().merge(ReadStreams.all(node));
+        second.merge(ReadStreams.all(node));
+        third.merge(ReadStreams.all(node));
         third.time.advance(Duration.ofMillis(1));
         third.replica.note(key("a"), OUT_OF_SERVICE);
         node.time.advance(Duration.ofMinutes(1));
@@ -94,14 +94,14 @@ class NoteTest {
         node.replica.note(key("a"), null);
         second.replica.note(key("a"), null);
         assertThat(record().stamp()).isEqualTo(stamp);
-        node.replica.protocol().merge(ReadStreams.all(second));
-        second.replica.protocol().merge(ReadStreams.all(node));
-        assertThat(new Reconciler(second.replica.parts()).root())
-                .isEqualTo(new Reconciler(node.replica.parts()).root());
+        node.merge(ReadStreams.all(second));
+        second.merge(ReadStreams.all(node));
+        assertThat(second.replica.callLocked(Reconciler::new).root())
+                .isEqualTo(node.replica.callLocked(Reconciler::new).root());
         assertThat(node.replica.noted(key("a"))).isNull();
 
-        node.replica.protocol().merge(ReadStreams.all(third));
-        third.replica.protocol().merge(ReadStreams.all(second));
+        node.merge(ReadStreams.all(third));
+        third.merge(ReadStreams.all(second));
         assertThat(node.replica.noted(key("a"))).isEqualTo(OUT_OF_SERVICE);
         assertThat(third.replica.noted(key("a"))).isEqualTo(OUT_OF_SERVICE);
     }
@@ -112,7 +112,7 @@ class NoteTest {
         live40Minutes();
         live40Minutes();
         assertThat(node.replica.noted(key("a"))).isEqualTo(DOWN);
-        assertThat(node.replica.protocol().lastSeq()).isOne();
+        assertThat(node.replica.lastSeq()).isOne();
 
         elsewhere.kept.clear();
         node.pass(ReplicaSettings.DEFAULT.orphanTtl());
@@ -144,7 +144,7 @@ class NoteTest {
         node.replica.note(key("a"), DOWN);
         node.replica.note(key("a"), null);
         node.pass(ReplicaSettings.DEFAULT.tombstoneTtl());
-        assertThat(node.replica.protocol().records()).isEmpty();
+        assertThat(node.replica.records()).isEmpty();
         assertThat(elsewhere.noted).hasSize(2);
     }
 
@@ -169,9 +169,9 @@ class NoteTest {
         assertThat(ReadStreams.all(node)).noneMatch(InstanceRecord.class::isInstance);
         TestNode other = new TestNode("b");
         other.persistentKeys.keep("a");
-        other.replica.protocol().merge(ReadStreams.all(node));
+        other.merge(ReadStreams.all(node));
         assertThat(other.replica.noted(key("a"))).isEqualTo(DOWN);
-        assertThat(other.replica.protocol().records()).allMatch(RegistryRecord::isLive);
+        assertThat(other.replica.records()).allMatch(RegistryRecord::isLive);
     }
 
     @Test

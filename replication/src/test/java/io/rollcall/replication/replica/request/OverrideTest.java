@@ -78,9 +78,7 @@ class OverrideTest {
         node.register(up("a"));
         node.setStatus("a", DOWN);
         node.pass(Duration.ofMinutes(20));
-        assertThat(node.replica.protocol().records())
-                .as("the tombstone was collected")
-                .hasSize(1);
+        assertThat(node.replica.records()).as("the tombstone was collected").hasSize(1);
         node.register(up("a"));
         assertThat(node.status("a")).isEqualTo(UP);
     }
@@ -201,11 +199,9 @@ class OverrideTest {
         node.setStatus("a", OUT_OF_SERVICE);
         node.passSeconds(91);
         node.pass(ReplicaSettings.DEFAULT.orphanTtl());
-        assertThat(node.replica.protocol().records())
-                .as("the tombstone of the override")
-                .hasSize(1);
+        assertThat(node.replica.records()).as("the tombstone of the override").hasSize(1);
         node.pass(ReplicaSettings.DEFAULT.tombstoneTtl());
-        assertThat(node.replica.protocol().records()).isEmpty();
+        assertThat(node.replica.records()).isEmpty();
     }
 
     @Test

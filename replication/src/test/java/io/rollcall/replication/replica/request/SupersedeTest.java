@@ -50,7 +50,7 @@ class SupersedeTest {
     @Test
     void where_there_is_no_instance_nothing_is_written() {
         assertThat(node.replica.supersede(key("a"))).isFalse();
-        assertThat(node.replica.protocol().lastSeq()).isZero();
+        assertThat(node.replica.lastSeq()).isZero();
     }
 
     @Test
@@ -62,9 +62,9 @@ class SupersedeTest {
         assertThat(ReadStreams.instance(node, "a").reason()).isEqualTo(TombstoneReason.MOVED);
         assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
 
-        long written = node.replica.protocol().lastSeq();
+        long written = node.replica.lastSeq();
         assertThat(node.replica.supersede(key("a"))).isFalse();
-        assertThat(node.replica.protocol().lastSeq()).isEqualTo(written);
+        assertThat(node.replica.lastSeq()).isEqualTo(written);
         assertThat(node.changes).hasSize(2);
         assertThat(node.replica.counters().of(ReplicationCounter.SUPERSEDED)).isOne();
     }
@@ -74,7 +74,7 @@ class SupersedeTest {
         node.register(up("a"));
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         List<RegistryRecord> written = new ArrayList<>();
-        node.replica.protocol().onWrite(write -> written.add(write.record()));
+        node.replica.runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
         node.replica.supersede(key("a"));
         assertThat(ReadStreams.override(node, "a").map(OverrideRecord::isLive)).contains(false);
         assertThat(written.get(0))
@@ -181,15 +181,16 @@ class SupersedeTest {
         TestNode other = new TestNode("b");
         node.register(up("a"));
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
-        other.replica.protocol().merge(ReadStreams.all(node));
+        other.merge(ReadStreams.all(node));
         other.time.advance(Duration.ofSeconds(3));
         assertThat(node.replica.supersede(key("a"))).isTrue();
         assertThat(other.replica.supersede(key("a"))).isTrue();
 
         List<RegistryRecord> here = ReadStreams.all(node);
-        node.replica.protocol().merge(ReadStreams.all(other));
-        other.replica.protocol().merge(here);
-        assertThat(new Reconciler(other.replica.parts()).root()).isEqualTo(new Reconciler(node.replica.parts()).root());
+        node.merge(ReadStreams.all(other));
+        other.merge(here);
+        assertThat(other.replica.callLocked(Reconciler::new).root())
+                .isEqualTo(node.replica.callLocked(Reconciler::new).root());
         assertThat(ReadStreams.all(node)).containsExactlyInAnyOrderElementsOf(ReadStreams.all(other));
         assertThat(ReadStreams.all(node)).noneMatch(RegistryRecord::isLive);
     }

@@ -81,7 +81,7 @@ class HidingTest {
         for (int i = 1; i <= 45_000; i++) {
             records.add(at(ONE, "i" + i, 20, i));
         }
-        node.replica.protocol().merge(records);
+        node.merge(records);
         live(3, ONE);
         node.merge(at(OTHER, "other", 90, 1));
         live(25, OTHER);

@@ -95,7 +95,8 @@ class LeaseHandOverTest {
             skipped = moment;
             renewing = true;
             Version gone = new Version(time.millis(), time.millis(), false, 9, true, 0, PEER);
-            replica.protocol().merge(List.of(buried(id, gone, TombstoneReason.ORPHAN, new Dot(PEER, 1 + moment))));
+            var tombstone = buried(id, gone, TombstoneReason.ORPHAN, new Dot(PEER, 1 + moment));
+            replica.runLocked(parts -> parts.streams.merge(List.of(tombstone)));
             renewing = false;
 
             assertThat(replica.get(key(id)) != null)

@@ -28,9 +28,7 @@ class LongLeaseTest {
     private final TestNode node = new TestNode();
 
     private List<String> recordIds() {
-        return node.replica.protocol().records().stream()
-                .map(record -> record.key().id())
-                .toList();
+        return node.replica.records().stream().map(record -> record.key().id()).toList();
     }
 
     private void assertKeptFor(long seconds) {
@@ -92,7 +90,7 @@ class LongLeaseTest {
 
         doubling.passSeconds(1_200 + TOMBSTONE_SECONDS - 1);
 
-        assertThat(doubling.replica.protocol().records()).hasSize(1);
+        assertThat(doubling.replica.records()).hasSize(1);
     }
 
     @Test
@@ -112,7 +110,7 @@ class LongLeaseTest {
         peer.cancel("a");
         node.passSeconds(600);
 
-        node.replica.protocol().merge(peer.replica.protocol().records());
+        node.merge(peer.replica.records());
 
         assertKeptFor(3_000 + TOMBSTONE_SECONDS);
     }
@@ -141,10 +139,10 @@ class LongLeaseTest {
     void the_home_does_not_refute_the_cancel_that_a_eureka_server_sent_to_another_node() {
         TestNode peer = new TestNode("b");
         node.register(up("a", 3_600, 3_600));
-        peer.replica.protocol().merge(node.replica.protocol().records());
+        peer.merge(node.replica.records());
 
         peer.replica.cancel(key("a"), RequestOrigin.EUREKA_PEER);
-        node.replica.protocol().merge(peer.replica.protocol().records());
+        node.merge(peer.replica.records());
 
         assertThat(node.has("a")).isFalse();
     }

@@ -15,13 +15,13 @@ class ReplacedTombstoneTest {
         node.register(up("job"));
         node.cancel("job");
         WeakReference<RegistryRecord> first =
-                new WeakReference<>(node.replica.protocol().records().iterator().next());
+                new WeakReference<>(node.replica.records().iterator().next());
 
         node.register(up("job"));
         node.cancel("job");
         System.gc();
 
         assertThat(first.refersTo(null)).isTrue();
-        assertThat(node.replica.protocol().records()).hasSize(1);
+        assertThat(node.replica.records()).hasSize(1);
     }
 }

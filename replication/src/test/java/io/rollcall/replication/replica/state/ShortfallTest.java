@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class ShortfallTest {
     private final TestNode large = new TestNode("a");
     private final TestNode small = new TestNode("b");
-    private final Reconciler atLarge = new Reconciler(large.replica.parts());
-    private final Reconciler atSmall = new Reconciler(small.replica.parts());
+    private final Reconciler atLarge = large.replica.callLocked(Reconciler::new);
+    private final Reconciler atSmall = small.replica.callLocked(Reconciler::new);
 
     ShortfallTest() {
         for (int i = 0; i < 10; i++) {
@@ -36,14 +36,13 @@ class ShortfallTest {
 
     /** Pulls one record at a time. */
     private void pull() {
-        Vector seen = small.replica.protocol().vector();
+        Vector seen = small.replica.vector();
         Cursor after = null;
         do {
             PeerAnswer.Part part =
-                    new PullSource(large.replica.parts()).part(new PeerRequest.Pull(seen, false, after), 1);
-            small.replica
-                    .protocol()
-                    .adopt(part, after == null ? new Cursor(0, null) : after, part.upTo(), part.next() == null);
+                    large.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(seen, false, after), 1);
+            Cursor from = after == null ? new Cursor(0, null) : after;
+            small.replica.runLocked(parts -> parts.streams.merge(part, from, part.upTo(), part.next() == null));
             after = part.next();
         } while (after != null);
     }
@@ -58,10 +57,9 @@ class ShortfallTest {
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
         small.replica.synced(true);
-        assertThat(new PullSource(small.replica.parts())
-                        .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1)
-                        .ready())
-                .isFalse();
+        PeerAnswer.Part part =
+                small.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1);
+        assertThat(part.ready()).isFalse();
     }
 
     @Test
@@ -70,7 +68,7 @@ class ShortfallTest {
 
         PeerAnswer.Listing listing = atLarge.list(atSmall.buckets());
         PeerRequest.Repair repair = atSmall.compare(large.replica.self(), listing);
-        small.replica.protocol().merge(atLarge.repair(repair).records());
+        small.merge(atLarge.repair(repair).records());
 
         assertThat(repair.absent()).isEmpty();
         assertThat(repair.wanted()).hasSize(4);
@@ -80,7 +78,7 @@ class ShortfallTest {
 
     @Test
     void a_push_without_room_does_not_count_as_merged() {
-        List<OutboxItem.Write> writes = large.replica.protocol().records().stream()
+        List<OutboxItem.Write> writes = large.replica.records().stream()
                 .<OutboxItem.Write>map(OutboxItem.Write.Whole::new)
                 .toList();
 
@@ -88,7 +86,7 @@ class ShortfallTest {
                         .gap())
                 .isTrue();
 
-        assertThat(small.replica.protocol().vector().of(large.replica.self())).isZero();
+        assertThat(small.replica.vector().of(large.replica.self())).isZero();
     }
 
     @Test
@@ -102,8 +100,7 @@ class ShortfallTest {
         pull();
 
         assertThat(small.replica.shortfall().bytes()).isZero();
-        assertThat(small.replica.protocol().records())
-                .containsExactlyInAnyOrderElementsOf(large.replica.protocol().records());
-        assertThat(small.replica.protocol().vector().of(large.replica.self())).isEqualTo(18);
+        assertThat(small.replica.records()).containsExactlyInAnyOrderElementsOf(large.replica.records());
+        assertThat(small.replica.vector().of(large.replica.self())).isEqualTo(18);
     }
 }

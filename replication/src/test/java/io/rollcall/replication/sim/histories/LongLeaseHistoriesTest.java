@@ -104,7 +104,7 @@ class LongLeaseHistoriesTest {
         story.register(second, "stork", Story.START + 1, "short");
         story.cancel(second, "stork");
         story.pass(2 * TOMBSTONE);
-        assertThat(second.replica().protocol().records()).isEmpty();
+        assertThat(second.replica().records()).isEmpty();
 
         story.network.heal();
 

@@ -54,7 +54,7 @@ class PartitionHistoriesTest {
     @Test
     void a_partition_longer_than_the_tombstones_of_orphans_are_kept_ends_without_a_loss() {
         Story story = apart(RETIRED_AFTER);
-        assertThat(story.machine(1).replica().protocol().records()).isEmpty();
+        assertThat(story.machine(1).replica().records()).isEmpty();
         assertHealsWithoutLoss(story, 25);
     }
 

@@ -18,7 +18,7 @@ class PersistentKeysHistoriesTest {
     private static void isSuperseded(Story story, String id) {
         assertThat(story.shownNowhere(id)).isTrue();
         for (Machine machine : story.machines()) {
-            assertThat(machine.replica().protocol().records())
+            assertThat(machine.replica().records())
                     .noneMatch(record -> record.isLive() && record.key().equals(key(id)));
             assertThat(story.count(machine, ReplicationCounter.REFUTED)).isZero();
         }
@@ -133,7 +133,7 @@ class PersistentKeysHistoriesTest {
         story.pass(orphaned);
         isNotedEverywhere(story, "k", null);
         story.pass((int) SimSettings.TOMBSTONE_TTL.toSeconds());
-        assertThat(story.machine(0).replica().protocol().records()).isEmpty();
+        assertThat(story.machine(0).replica().records()).isEmpty();
         story.allAgree();
     }
 

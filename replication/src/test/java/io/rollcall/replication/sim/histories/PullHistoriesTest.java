@@ -52,7 +52,7 @@ class PullHistoriesTest {
         story.pass(0.2);
 
         Dot first = new Dot(writer.replica().self(), 1);
-        assertThat(pulling.replica().protocol().vector().covers(first)).isTrue();
+        assertThat(pulling.replica().vector().covers(first)).isTrue();
         assertThat(story.said(pulling, "k"))
                 .as("the records that the puller's vector covers")
                 .isEqualTo("new");
@@ -177,7 +177,7 @@ class PullHistoriesTest {
         assertThat(story.shows(receiver, "k")).isTrue();
         story.cancel(writer, "k");
         story.pass(220);
-        assertThat(receiver.replica().protocol().records()).isEmpty();
+        assertThat(receiver.replica().records()).isEmpty();
 
         push.handle();
         story.pass(10);

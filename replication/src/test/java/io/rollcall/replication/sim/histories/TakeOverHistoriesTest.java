@@ -85,11 +85,11 @@ class TakeOverHistoriesTest {
         story.network.heal();
         story.pass(5);
         story.network.cutBothWays(home, other);
-        for (int second = 0; second < 30 && !home.replica().protocol().records().isEmpty(); second++) {
+        for (int second = 0; second < 30 && !home.replica().records().isEmpty(); second++) {
             story.pass(1);
         }
-        assertThat(home.replica().protocol().records()).isEmpty();
-        assertThat(other.replica().protocol().records()).hasSize(1);
+        assertThat(home.replica().records()).isEmpty();
+        assertThat(other.replica().records()).hasSize(1);
 
         story.register(home, "k", Story.START, "new");
         story.network.heal();

@@ -163,7 +163,7 @@ final class RollcallSite implements Site {
 
     @Override
     public List<RegisteredInstance> all() {
-        return machine.replica().protocol().records().stream()
+        return machine.replica().records().stream()
                 .filter(InstanceRecord.class::isInstance)
                 .map(record -> machine.replica().get(record.key()))
                 .filter(Objects::nonNull)

@@ -179,8 +179,8 @@ public final class Referee {
             if (!client.isCancelled() || cancel == null) {
                 continue;
             }
-            boolean lost = lives().stream()
-                    .noneMatch(life -> life.replica().protocol().vector().covers(cancel.dot()));
+            boolean lost =
+                    lives().stream().noneMatch(life -> life.replica().vector().covers(cancel.dot()));
             boolean beaten = lives().stream()
                     .map(life -> life.record(client.key()))
                     .anyMatch(held -> held != null && held.isNewerThan(cancel) && held.isLive());
@@ -217,7 +217,7 @@ public final class Referee {
         NodeLife firstLife = null;
         for (NodeLife life : lives()) {
             Map<RecordName, RegistryRecord> live = new TreeMap<>();
-            for (RegistryRecord record : life.replica().protocol().records()) {
+            for (RegistryRecord record : life.replica().records()) {
                 if (record.isLive()) {
                     live.put(RecordName.of(record), record);
                 }
@@ -277,7 +277,7 @@ public final class Referee {
     /** Requires that nodes hold only live instances and their overrides. */
     public void nothingIsLeftBehind() {
         for (NodeLife life : lives()) {
-            for (RegistryRecord record : life.replica().protocol().records()) {
+            for (RegistryRecord record : life.replica().records()) {
                 boolean lives = fleet.stream()
                                 .anyMatch(client ->
                                         client.isAlive() && client.key().equals(record.key()))

@@ -24,17 +24,17 @@ public final class WriteLog {
     /** Records the writes of a node since the last call. */
     void observe(Replica replica, long now) {
         NodeId self = replica.self();
-        long last = replica.protocol().lastSeq();
+        long last = replica.lastSeq();
         long before = seen.getOrDefault(self, 0L);
         if (last > before) {
             seen.put(self, last);
-            for (RegistryRecord record : replica.protocol().records()) {
+            for (RegistryRecord record : replica.records()) {
                 if (record.dot().writer().equals(self) && record.dot().seq() > before) {
                     byName.computeIfAbsent(RecordName.of(record), unseen -> new ArrayList<>())
                             .add(record);
                     writtenAt.put(record.dot(), now);
                     if (isCancel(record)) {
-                        knownToCancel.put(record.dot(), replica.protocol().vector());
+                        knownToCancel.put(record.dot(), replica.vector());
                     }
                 }
             }
@@ -78,10 +78,10 @@ public final class WriteLog {
      */
     @Nullable
     Dot unsound(Replica replica, long collected) {
-        Vector vector = replica.protocol().vector();
-        Map<String, Long> retired = replica.protocol().summary().retired();
+        Vector vector = replica.vector();
+        Map<String, Long> retired = replica.summary().retired();
         Map<RecordName, RegistryRecord> held = new HashMap<>();
-        for (RegistryRecord record : replica.protocol().records()) {
+        for (RegistryRecord record : replica.records()) {
             held.put(RecordName.of(record), record);
         }
         for (Map.Entry<RecordName, List<RegistryRecord>> writes : byName.entrySet()) {

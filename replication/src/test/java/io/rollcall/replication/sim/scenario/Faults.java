@@ -272,7 +272,7 @@ final class Faults {
                 && held != null
                 && held.isLive()
                 && !held.version().home().equals(life.replica().self())) {
-            life.replica().parts().merger.drop(held);
+            life.replica().runLocked(parts -> parts.merger.drop(held));
             trace.line(() -> life + " loses " + client.key());
         }
     }

@@ -218,7 +218,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         NodeId peer = new NodeId("b", 1);
         EncodedInstance stated = EncodedInstance.of(db());
         Version version = new Version(1, 1, false, 0, false, stated.contentHash(), peer);
-        node.replica.protocol().merge(List.of(new InstanceRecord(DB, version, stated, null, new Dot(peer, 1))));
+        InstanceRecord ephemeral = new InstanceRecord(DB, version, stated, null, new Dot(peer, 1));
+        node.replica.runLocked(parts -> parts.streams.merge(List.of(ephemeral)));
 
         node.pass(Duration.ofSeconds(5));
         assertThat(node.replica.has(DB)).isTrue();

@@ -32,15 +32,12 @@ public final class SilentPeer {
             writes.add(new OutboxItem.Write.Whole(new InstanceRecord(instance.key(), version, stated, null, dot)));
         }
         OutboxItem.Summary.Progress alive = new OutboxItem.Summary.Progress(ID, ids.length, 1);
-        node.replica
-                .protocol()
-                .receive(
-                        ID,
-                        new PeerRequest.Batch(List.of(
-                                new OutboxItem.Push(0, ids.length, writes),
-                                new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of()))));
+        PeerRequest.Batch batch = new PeerRequest.Batch(List.of(
+                new OutboxItem.Push(0, ids.length, writes),
+                new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of())));
+        node.replica.runLocked(parts -> parts.streams.receive(ID, batch));
         node.pass(Duration.ofSeconds(2));
-        node.replica.protocol().silenced(ID);
+        node.replica.runLocked(parts -> parts.silentHomes.unresponsive(ID));
         node.pass(time);
     }
 }

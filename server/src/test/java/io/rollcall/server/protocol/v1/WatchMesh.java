@@ -59,7 +59,7 @@ final class WatchMesh implements AutoCloseable {
                 .start();
         ConcurrentLinkedQueue<RecordWriter.OwnWrite> queue = new ConcurrentLinkedQueue<>();
         written.set(index, queue);
-        node.replica.protocol().onWrite(queue::add);
+        node.replica.runLocked(parts -> parts.writer.onWrite(queue::add));
         return node;
     }
 
@@ -132,9 +132,9 @@ final class WatchMesh implements AutoCloseable {
     private void summaries() {
         for (int from = 0; from < nodes.size(); from++) {
             Replica sender = nodes.get(from).replica;
-            sender.protocol().countBeat();
+            sender.runLocked(parts -> parts.identity.countBeat());
             exchange();
-            OutboxItem summary = sender.protocol().summary();
+            OutboxItem summary = sender.summary();
             for (int to = 0; to < nodes.size(); to++) {
                 if (linked(from, to)) {
                     receive(to, sender, List.of(summary));
@@ -145,7 +145,8 @@ final class WatchMesh implements AutoCloseable {
 
     private void receive(int to, Replica sender, List<OutboxItem> items) {
         Replica receiver = nodes.get(to).replica;
-        PeerStreams.Received received = receiver.protocol().receive(sender.self(), new PeerRequest.Batch(items));
+        PeerStreams.Received received =
+                receiver.callLocked(parts -> parts.streams.receive(sender.self(), new PeerRequest.Batch(items)));
         if (received.gap() || !received.lacking().reached().isEmpty()) {
             pull(receiver, sender);
         }
@@ -181,16 +182,18 @@ final class WatchMesh implements AutoCloseable {
     }
 
     private static void pull(Replica asker, Replica asked) {
-        Vector seen = asker.protocol().vector();
+        Vector seen = asker.vector();
         @Nullable Cursor after = null;
         @Nullable Vector start = null;
         boolean whole = false;
         do {
             PeerRequest.Pull pull = new PeerRequest.Pull(seen, whole, after);
-            PeerAnswer.Part part = asked.parts().lock.call(() -> new PullSource(asked.parts()).part(pull, PART_BYTES));
+            PeerAnswer.Part part = asked.callLocked(parts -> new PullSource(parts).part(pull, PART_BYTES));
             whole |= part.whole();
-            start = start == null ? part.upTo() : start.least(part.upTo());
-            asker.protocol().adopt(part, after == null ? new Cursor(0, null) : after, start, part.next() == null);
+            Vector least = start == null ? part.upTo() : start.least(part.upTo());
+            Cursor from = after == null ? new Cursor(0, null) : after;
+            asker.runLocked(parts -> parts.streams.merge(part, from, least, part.next() == null));
+            start = least;
             after = part.next();
         } while (after != null);
     }
