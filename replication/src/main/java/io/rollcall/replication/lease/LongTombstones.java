@@ -4,10 +4,10 @@ import io.rollcall.client.model.InstanceKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,12 +24,11 @@ public final class LongTombstones {
 
     private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
-    private final Map<InstanceKey, Entry> byKey = new HashMap<>();
+    private final Map<InstanceKey, Entry> byKey = new ConcurrentHashMap<>();
     private final TreeSet<Entry> byEnd =
             new TreeSet<>(Comparator.comparingLong(Entry::until).thenComparing(Entry::key));
 
     private long tombstoneBytes;
-    private volatile long ownBytes;
     private long lastWarning;
 
     private record Entry(InstanceKey key, long until, long tombstoneBytes) {}
@@ -47,14 +46,12 @@ public final class LongTombstones {
         byKey.put(key, entry);
         byEnd.add(entry);
         tombstoneBytes += bytes;
-        ownBytes = (long) byKey.size() * ENTRY_BYTES;
     }
 
     private void remove(Entry entry) {
         byKey.remove(entry.key);
         byEnd.remove(entry);
         tombstoneBytes -= entry.tombstoneBytes;
-        ownBytes = (long) byKey.size() * ENTRY_BYTES;
     }
 
     public boolean contains(InstanceKey key) {
@@ -63,13 +60,13 @@ public final class LongTombstones {
 
     /** The heap of the entries without their tombstones. Any thread may call it. */
     public long bytes() {
-        return ownBytes;
+        return (long) byKey.size() * ENTRY_BYTES;
     }
 
     /** Removes and returns the keys whose time is over, and the next ones while the rest exceeds {@code mostBytes}. */
     public List<InstanceKey> takeDue(long now, long mostBytes) {
         List<InstanceKey> due = new ArrayList<>();
-        while (!byEnd.isEmpty() && (byEnd.first().until <= now || tombstoneBytes + ownBytes > mostBytes)) {
+        while (!byEnd.isEmpty() && (byEnd.first().until <= now || tombstoneBytes + bytes() > mostBytes)) {
             Entry first = byEnd.first();
             if (first.until > now && now - lastWarning > WARNING_INTERVAL.toNanos()) {
                 lastWarning = now;
