@@ -1,6 +1,7 @@
 package io.rollcall.replication;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.distro.AntiEntropy;
 import io.rollcall.replication.distro.Synchronizer;
 import io.rollcall.replication.peer.ClusterView;
@@ -13,8 +14,10 @@ import io.rollcall.replication.peer.WriteSender;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.cluster.KnownNode;
+import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerAnswer;
+import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.List;
@@ -83,7 +86,7 @@ public final class PeerReplicator {
         this.synchronizer = new Synchronizer(replica, links, loop, settings.syncTimeout());
         this.antiEntropy = new AntiEntropy(replica, links, loop);
         this.requests = new PeerRequestHandler(replica, links, synchronizer, loop, settings.partBytes(), delivery);
-        RenewalForwarder renewals = new RenewalForwarder(replica, links, loop, settings.forwardTimeout());
+        RenewalForwarder renewals = new RenewalForwarder(this, links, loop, settings.forwardTimeout());
         replica.runLocked(parts -> {
             parts.writer.onWrite(write -> {
                 // Without peers nothing is queued: a peer that joins later copies all records.
@@ -94,6 +97,26 @@ public final class PeerReplicator {
             parts.takeovers.onForward(renewals::offer);
             parts.claims.onClaims((home, claims) -> loop.execute(() -> claim(home, claims)));
         });
+    }
+
+    /** Acts on the home's answer to a forwarded renewal; null if there is none. */
+    void homeAnswered(InstanceKey key, @Nullable Result answer) {
+        if (answer instanceof Result.Renewed) {
+            replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
+        } else if (answer instanceof Result.NotFound) {
+            // 404: the peer lacks the instance, or has an older one. It gets the full registration.
+            replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
+            replica.runLocked(parts -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN));
+        } else if (answer instanceof Result.Conflict conflict) {
+            // 409: the peer has a newer copy, which replaces the one here.
+            replica.counters().count(ReplicationCounter.FORWARD_NEWER);
+            replica.runLocked(parts -> {
+                parts.merger.merge(conflict.held());
+                parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
+            });
+        } else {
+            replica.runLocked(parts -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED));
+        }
     }
 
     private void claim(NodeId home, PeerRequest.Claims claims) {

@@ -6,10 +6,7 @@ import io.rollcall.replication.peer.PeerLink;
 import io.rollcall.replication.peer.PeerLinks;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.replica.Replica;
-import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerAnswer.Forwarded.Result;
 import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -18,7 +15,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards renewals to the homes of their instances, in batches. The client already has its answer.
@@ -31,15 +27,15 @@ final class RenewalForwarder {
 
     private static final int MAX_BATCH = 500;
 
-    private final Replica replica;
+    private final PeerReplicator replicator;
     private final PeerLinks links;
     private final Loop loop;
     private final Duration timeout;
     private final ConcurrentLinkedQueue<InstanceRecord> offered = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
-    RenewalForwarder(Replica replica, PeerLinks links, Loop loop, Duration timeout) {
-        this.replica = replica;
+    RenewalForwarder(PeerReplicator replicator, PeerLinks links, Loop loop, Duration timeout) {
+        this.replicator = replicator;
         this.links = links;
         this.loop = loop;
         this.timeout = timeout;
@@ -91,31 +87,11 @@ final class RenewalForwarder {
     }
 
     /** @param results empty if there was no answer in time */
-    private void end(PeerRequest.Forward request, List<Result> results) {
+    private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) {
         boolean complete = results.size() == request.renewals().size();
         for (int i = 0; i < request.renewals().size(); i++) {
             InstanceKey key = request.renewals().get(i).key();
-            homeAnswered(key, complete ? results.get(i) : null);
-        }
-    }
-
-    /** Acts on the home's answer to a forwarded renewal; null if there is none. */
-    private void homeAnswered(InstanceKey key, @Nullable Result answer) {
-        if (answer instanceof Result.Renewed) {
-            replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
-        } else if (answer instanceof Result.NotFound) {
-            // 404: the peer lacks the instance, or has an older one. It gets the full registration.
-            replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
-            replica.runLocked(parts -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN));
-        } else if (answer instanceof Result.Conflict conflict) {
-            // 409: the peer has a newer copy, which replaces the one here.
-            replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            replica.runLocked(parts -> {
-                parts.merger.merge(conflict.held());
-                parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
-            });
-        } else {
-            replica.runLocked(parts -> parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED));
+            replicator.homeAnswered(key, complete ? results.get(i) : null);
         }
     }
 }

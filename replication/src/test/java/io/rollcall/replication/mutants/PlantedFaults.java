@@ -26,8 +26,8 @@ final class PlantedFaults {
 
     private static final Mutant.Patch ANSWERS_MINDED = new Mutant.Patch(
             "RenewalForwarder.java",
-            "private void end(PeerRequest.Forward request, List<Result> results) {",
-            "private void end(PeerRequest.Forward request, List<Result> results) { if (loop != null) { return; }");
+            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) {",
+            "private void end(PeerRequest.Forward request, List<PeerAnswer.Forwarded.Result> results) { if (loop != null) { return; }");
 
     private PlantedFaults() {}
 
