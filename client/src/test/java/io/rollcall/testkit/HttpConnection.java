@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -28,7 +27,7 @@ public final class HttpConnection implements AutoCloseable {
 
     /** @param receiveBuffer size of the kernel's receive buffer in bytes; 0 for the default */
     public HttpConnection(int port, int receiveBuffer) throws IOException {
-        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), receiveBuffer);
+        this(Ports.loopback(port), receiveBuffer);
     }
 
     public HttpConnection(InetSocketAddress address, int receiveBuffer) throws IOException {
@@ -37,7 +36,7 @@ public final class HttpConnection implements AutoCloseable {
 
     /** Opens a TLS connection. The handshake begins with the first byte that is sent. */
     public HttpConnection(int port, SSLContext tls) throws IOException {
-        this(tls.getSocketFactory().createSocket(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+        this(tls.getSocketFactory().createSocket(), Ports.loopback(port), 0);
     }
 
     private HttpConnection(Socket socket, InetSocketAddress address, int receiveBuffer) throws IOException {

@@ -3,8 +3,6 @@ package io.rollcall.testkit;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -20,7 +18,7 @@ public final class JdkServer implements AutoCloseable {
     private final HttpServer http;
 
     public JdkServer(HttpHandler handler) throws IOException {
-        http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        http = HttpServer.create(Ports.loopback(0), 0);
         http.createContext("/", exchange -> {
             try (exchange) {
                 handler.handle(exchange);

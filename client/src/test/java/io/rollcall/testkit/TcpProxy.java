@@ -3,7 +3,6 @@ package io.rollcall.testkit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -76,12 +75,12 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     public TcpProxy(int target, Tap tap) {
-        this(loopback(0), loopback(target), tap);
+        this(Ports.loopback(0), Ports.loopback(target), tap);
     }
 
     /** Creates a proxy that decrypts and encrypts again, so that the tap sees what was sent. */
     public TcpProxy(int target, Tap tap, SSLContext tls) {
-        this(loopback(0), loopback(target), tap, tls.getServerSocketFactory(), tls.getSocketFactory());
+        this(Ports.loopback(0), Ports.loopback(target), tap, tls.getServerSocketFactory(), tls.getSocketFactory());
     }
 
     public TcpProxy(InetSocketAddress address, InetSocketAddress target) {
@@ -109,17 +108,13 @@ public final class TcpProxy implements AutoCloseable {
         run(this::accept);
     }
 
-    private static InetSocketAddress loopback(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    }
-
     public int port() {
         return listener.getLocalPort();
     }
 
     /** Ends all connections, and sends new ones to another port on loopback. */
     public synchronized void leadTo(int port) {
-        target = loopback(port);
+        target = Ports.loopback(port);
         reset();
     }
 

@@ -69,4 +69,8 @@ public final class Chance {
             list.set(other, kept);
         }
     }
+
+    public String word() {
+        return Integer.toString(below(1 << 30), 36);
+    }
 }

@@ -85,12 +85,8 @@ public final class FleetClient {
         this.nature = nature;
         this.chance = chance;
         this.machine = doors.any(chance);
-        this.says = newWords();
+        this.says = chance.word();
         this.dirty = stamp();
-    }
-
-    private String newWords() {
-        return Integer.toString(chance.below(1 << 30), 36);
     }
 
     private long stamp() {
@@ -159,7 +155,7 @@ public final class FleetClient {
 
     private void restate() {
         dirty = nextStamp();
-        says = newWords();
+        says = chance.word();
         register();
     }
 

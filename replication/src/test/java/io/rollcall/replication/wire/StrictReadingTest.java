@@ -1,5 +1,6 @@
 package io.rollcall.replication.wire;
 
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -106,10 +107,6 @@ class StrictReadingTest {
         return List.of(RecordLayout.INSTANCE, keyAndVersion(false, hash), members, status, lease, 90, END);
     }
 
-    private static byte[] members(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     @Test
     void a_newer_message_format_is_refused_by_its_version_number() {
         byte[] message = message(2, 3);
@@ -171,8 +168,8 @@ class StrictReadingTest {
 
     @Test
     void an_invalid_statement_is_refused() throws MalformedMessageException {
-        assertRecordLeftOut("not JSON", statement(members("\"app\":"), "UP", 30));
-        assertRecordLeftOut("Missing appName", statement(members(""), "UP", 30));
+        assertRecordLeftOut("not JSON", statement(utf8("\"app\":"), "UP", 30));
+        assertRecordLeftOut("Missing appName", statement(utf8(""), "UP", 30));
         assertRecordRefused("InstanceStatus.SLEEPY", statement(MEMBERS, "SLEEPY", 30));
         assertRecordRefused("seconds between renewals is 0", statement(MEMBERS, "UP", 0));
         assertRecordLeftOut("not UTF-8", statement(new byte[] {'"', (byte) 0xC3}, "UP", 30));
@@ -182,8 +179,8 @@ class StrictReadingTest {
     @Test
     void a_statement_that_closes_its_json_object_is_refused() throws MalformedMessageException {
         String members = new String(MEMBERS, StandardCharsets.UTF_8);
-        assertRecordLeftOut("something follows", statement(members(members + "} {" + members), "UP", 30));
-        assertRecordLeftOut("not JSON", statement(members(members + "},{" + members), "UP", 30));
+        assertRecordLeftOut("something follows", statement(utf8(members + "} {" + members), "UP", 30));
+        assertRecordLeftOut("not JSON", statement(utf8(members + "},{" + members), "UP", 30));
     }
 
     @Test

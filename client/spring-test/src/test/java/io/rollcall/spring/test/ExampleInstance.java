@@ -7,8 +7,6 @@ import io.rollcall.testkit.JsonText;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ final class ExampleInstance implements AutoCloseable {
      */
     private ExampleInstance(int status, @Nullable Supplier<String> json) {
         try {
-            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 0);
+            server = HttpServer.create(Ports.loopback(Ports.free()), 0);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,7 +171,7 @@ class LinkPortTest {
     void a_connection_that_begins_like_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
         byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
         ServerSocket grpc = members.listen();
-        LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+        LinkPort port = members.port(Members.PLAIN, Members.ECHO, () -> Ports.loopback(grpc.getLocalPort()));
         Socket older = members.connect(port.number());
         older.getOutputStream().write(preface);
         try (Socket passedOn = grpc.accept()) {

@@ -3,10 +3,10 @@ package io.rollcall.raft.transport.link;
 import io.rollcall.raft.transport.link.LinkPort.OlderMembers;
 import io.rollcall.raft.transport.link.LinkPort.Requests;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayDeque;
@@ -47,7 +47,7 @@ public final class Members implements AutoCloseable {
     }
 
     LinkPort port(Wire wire, Requests requests, OlderMembers older) throws IOException {
-        return closing(LinkPort.open(loopback(0), wire, requests, older));
+        return closing(LinkPort.open(Ports.loopback(0), wire, requests, older));
     }
 
     LinkPort port(Requests requests) throws IOException {
@@ -76,7 +76,7 @@ public final class Members implements AutoCloseable {
     /** Connects without a greeting. */
     Socket connect(int port) throws IOException {
         Socket socket = closing(new Socket());
-        socket.connect(loopback(port));
+        socket.connect(Ports.loopback(port));
         socket.setSoTimeout(PATIENCE_MILLIS);
         return socket;
     }
@@ -100,10 +100,6 @@ public final class Members implements AutoCloseable {
 
     public static <T> T answer(Future<T> request) throws Exception {
         return request.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    static InetSocketAddress loopback(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     @Override

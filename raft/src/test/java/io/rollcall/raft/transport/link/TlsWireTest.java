@@ -8,6 +8,7 @@ import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -134,7 +135,7 @@ class TlsWireTest {
     void only_a_client_that_offers_nothing_but_http2_is_passed_on_to_the_server_of_older_members() throws Exception {
         SSLContext client = TestIdentity.trusting("TLS", ours);
         ServerSocket grpc = members.listen(ours.serving().getServerSocketFactory());
-        LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Members.loopback(grpc.getLocalPort()));
+        LinkPort port = members.port(wire(ours, ours), Members.ECHO, () -> Ports.loopback(grpc.getLocalPort()));
         SSLSocket browser =
                 (SSLSocket) members.closing(client.getSocketFactory().createSocket("127.0.0.1", port.number()));
         speak(browser, "h2", "http/1.1");

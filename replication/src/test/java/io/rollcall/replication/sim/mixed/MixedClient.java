@@ -46,12 +46,8 @@ final class MixedClient {
         this.key = key;
         this.chance = chance;
         this.trace = trace;
-        this.says = words();
+        this.says = chance.word();
         this.dirty = stamp();
-    }
-
-    private String words() {
-        return Integer.toString(chance.below(1 << 30), 36);
     }
 
     private long stamp() {
@@ -85,7 +81,7 @@ final class MixedClient {
 
     private void restate() {
         dirty = Math.max(dirty + 1, stamp());
-        says = words();
+        says = chance.word();
         register();
     }
 

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -264,7 +263,7 @@ class PlainRenewalsTest extends FastPathContract {
         ByteBuffer many = ByteBuffer.wrap(PLAIN.repeat(1_000).getBytes(StandardCharsets.US_ASCII));
         try (SocketChannel client = SocketChannel.open()) {
             client.setOption(StandardSocketOptions.SO_RCVBUF, 4_096);
-            client.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), lane.port()));
+            client.connect(Ports.loopback(lane.port()));
             client.configureBlocking(false);
             long stuckSince = System.nanoTime();
             // The kernel buffers some megabytes in each direction, in addition to the node's own queue.

@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.protocol.nacos.grpc.Payload;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.JsonText;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import io.rollcall.testkit.Ports;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +36,7 @@ final class GrpcClient implements AutoCloseable {
 
     /** Connects without a set-up. */
     GrpcClient(int nacosPort, @Nullable SslContext tls) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), nacosPort + 1_000))
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(Ports.loopback(nacosPort + 1_000))
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Eventually.PATIENCE.toMillis())
                 .directExecutor()
                 .disableRetry();

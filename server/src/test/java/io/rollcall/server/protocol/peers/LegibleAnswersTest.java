@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
-import static io.rollcall.server.protocol.peers.Sender.bytes;
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,10 +25,10 @@ class LegibleAnswersTest {
             HttpAnswer hello = post(
                     receiver,
                     PeerHeaders.HELLO,
-                    PeerHeaders.credentials("n1", Proof.text(Proof.hello(bytes(Sender.SECRET), ASKING, "n1"))),
+                    PeerHeaders.credentials("n1", Proof.text(Proof.hello(utf8(Sender.SECRET), ASKING, "n1"))),
                     new byte[0]);
             String[] session = header(hello).split("\\.", -1);
-            byte[] key = Proof.sessionKey(bytes(Sender.SECRET), ASKING, "n1", session[0], session[1]);
+            byte[] key = Proof.sessionKey(utf8(Sender.SECRET), ASKING, "n1", session[0], session[1]);
             byte[] question = PeerCodec.encode(ASKING, new PeerRequest.Digest(new DigestKey(1, 2), 41));
             byte[] code = Proof.request(key, session[1], 1, PATH, ASKING, "", question);
 

@@ -4,7 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static io.rollcall.server.protocol.peers.Sender.bytes;
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
@@ -47,7 +47,7 @@ class MisbehavingPeersTest {
             new WireMockServer(TlsMock.options().extensions(peer));
 
     @AutoClose
-    private static final Receiver healthy = new Receiver((kind, message) -> bytes("healthy"));
+    private static final Receiver healthy = new Receiver((kind, message) -> utf8("healthy"));
 
     @AutoClose
     private final Sender sender = new Sender();
@@ -61,7 +61,7 @@ class MisbehavingPeersTest {
     void reset() {
         server.resetAll();
         peer.messages.clear();
-        usualAnswer = CompletableFuture.completedFuture(bytes("yes"));
+        usualAnswer = CompletableFuture.completedFuture(utf8("yes"));
     }
 
     private void answers(ResponseDefinitionBuilder answer) {
@@ -78,7 +78,7 @@ class MisbehavingPeersTest {
     }
 
     private CompletableFuture<PeerReply> begin(int port) {
-        return sender.begin(Sender.at(port), PeerRequest.Kind.BATCH, bytes("hi"));
+        return sender.begin(Sender.at(port), PeerRequest.Kind.BATCH, utf8("hi"));
     }
 
     /** Sends a request, and lets all but a millisecond of its time pass once it has reached the peer. */
@@ -173,7 +173,7 @@ class MisbehavingPeersTest {
             CompletableFuture<PeerReply> reply = almostTimeOut(link.port());
             link.heardBack();
             link.changeBack(text -> "HTTP/1.1 200 OK\r\nContent-Length: 5000\r\n\r\nx");
-            usualAnswer.complete(bytes("yes"));
+            usualAnswer.complete(utf8("yes"));
             Eventually.until("the answer begins", () -> !link.heardBack().isEmpty());
 
             sender.time.pass(Duration.ofMillis(1));
@@ -187,7 +187,7 @@ class MisbehavingPeersTest {
         usualAnswer = new CompletableFuture<>();
         CompletableFuture<PeerReply> reply = almostTimeOut(server.port());
 
-        usualAnswer.complete(bytes("yes"));
+        usualAnswer.complete(utf8("yes"));
 
         assertThat(Sender.await(reply)).isInstanceOf(PeerReply.Answered.class);
     }
@@ -242,7 +242,7 @@ class MisbehavingPeersTest {
         try (OddServer brief = new OddServer((in, out) -> {
             // The request arrives in one piece. Unread bytes would turn the close into a reset.
             if (in.read(new byte[65_536]) > 0) {
-                out.write(bytes(answer));
+                out.write(utf8(answer));
             }
             out.close();
         })) {

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
-import static io.rollcall.server.protocol.peers.Sender.bytes;
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.record.NodeId;
@@ -19,7 +19,7 @@ class PeerGateTest {
     private static final String OTHER = "another secret that is longer than that";
     private static final NodeId B = new NodeId("b", 17);
     private static final String BATCH = PeerHeaders.BASE + "batch";
-    private static final byte[] BODY = bytes("what b says");
+    private static final byte[] BODY = utf8("what b says");
 
     private final AtomicLong nanos = new AtomicLong();
     private final Random random = new Random(1);
@@ -38,8 +38,7 @@ class PeerGateTest {
     }
 
     private static PeerGate.Head helloUnder(String secret, String nonce) {
-        return head(
-                PeerHeaders.HELLO, PeerHeaders.credentials(nonce, Proof.text(Proof.hello(bytes(secret), B, nonce))));
+        return head(PeerHeaders.HELLO, PeerHeaders.credentials(nonce, Proof.text(Proof.hello(utf8(secret), B, nonce))));
     }
 
     private String[] welcomed(String secret, String nonce) {
@@ -50,7 +49,7 @@ class PeerGateTest {
 
     private Session open(String nonce) {
         String[] welcome = welcomed(SECRET, nonce);
-        return new Session(welcome[0], welcome[1], Proof.sessionKey(bytes(SECRET), B, nonce, welcome[0], welcome[1]));
+        return new Session(welcome[0], welcome[1], Proof.sessionKey(utf8(SECRET), B, nonce, welcome[0], welcome[1]));
     }
 
     private static PeerGate.Head request(Session session, long number, byte[] body) {
@@ -80,11 +79,11 @@ class PeerGateTest {
     void only_a_node_with_the_secret_can_answer_a_hello() {
         String[] welcome = welcomed(SECRET, "n1");
 
-        assertThat(Proof.matches(welcome[2], Proof.welcome(bytes(SECRET), B, "n1", welcome[0], welcome[1])))
+        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(SECRET), B, "n1", welcome[0], welcome[1])))
                 .isTrue();
-        assertThat(Proof.matches(welcome[2], Proof.welcome(bytes(OTHER), B, "n1", welcome[0], welcome[1])))
+        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(OTHER), B, "n1", welcome[0], welcome[1])))
                 .isFalse();
-        assertThat(Proof.matches(welcome[2], Proof.welcome(bytes(SECRET), B, "n2", welcome[0], welcome[1])))
+        assertThat(Proof.matches(welcome[2], Proof.welcome(utf8(SECRET), B, "n2", welcome[0], welcome[1])))
                 .as("the welcome to another hello")
                 .isFalse();
     }
@@ -103,7 +102,7 @@ class PeerGateTest {
             String[] welcome = ((PeerGate.Welcome) verdict).credentials().split("\\.", -1);
             assertThat(Proof.matches(
                             welcome[2],
-                            Proof.welcome(bytes(secret), B, "for" + secret.length(), welcome[0], welcome[1])))
+                            Proof.welcome(utf8(secret), B, "for" + secret.length(), welcome[0], welcome[1])))
                     .isTrue();
         }
     }
@@ -160,7 +159,7 @@ class PeerGateTest {
 
     @Test
     void an_unknown_session_is_refused_before_the_body_is_read() {
-        Session unknown = new Session("nowhere", "c", bytes("k"));
+        Session unknown = new Session("nowhere", "c", utf8("k"));
 
         assertRefused(PeerRefusal.SESSION, gate.checkHead(request(unknown, 1, BODY)));
         assertRefused(PeerRefusal.SESSION, gate.authenticate(request(unknown, 1, BODY), BODY));
@@ -192,7 +191,7 @@ class PeerGateTest {
         Session session = open("n1");
         assertThat(gate.authenticate(request(session, 1, BODY), BODY)).isInstanceOf(PeerGate.Passed.class);
 
-        byte[] other = bytes("something else");
+        byte[] other = utf8("something else");
         assertRefused(PeerRefusal.NUMBER, gate.authenticate(request(session, 1, other), other));
     }
 
@@ -222,7 +221,7 @@ class PeerGateTest {
         for (PeerGate.Head one : changed) {
             assertRefused(PeerRefusal.SIGNATURE, gate.authenticate(one, BODY));
         }
-        assertRefused(PeerRefusal.SIGNATURE, gate.authenticate(head, bytes("what c says")));
+        assertRefused(PeerRefusal.SIGNATURE, gate.authenticate(head, utf8("what c says")));
         for (String query : List.of("", "format=json")) {
             PeerGate.Head asked = new PeerGate.Head("POST", BATCH, query, authorization, B.toString(), null);
             assertRefused(PeerRefusal.NO_CREDENTIALS, gate.authenticate(asked, BODY));
@@ -261,7 +260,7 @@ class PeerGateTest {
     void the_signature_of_an_answer_is_valid_only_for_its_request_status_and_body() {
         Session session = open("n1");
         PeerGate.Passed passed = (PeerGate.Passed) gate.authenticate(request(session, 7, BODY), BODY);
-        byte[] said = bytes("answer");
+        byte[] said = utf8("answer");
         String code = passed.sign(200, "", said);
 
         assertThat(Proof.matches(code, Proof.answer(session.key, session.challenge, 7, 200, "", said)))

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.peers;
 
 import static io.rollcall.server.protocol.peers.Sender.assertFailed;
-import static io.rollcall.server.protocol.peers.Sender.bytes;
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.replication.peer.PeerAddress;
@@ -62,7 +62,7 @@ class PeersOverHttpTest {
         if (text.equals("fault")) {
             throw new IllegalStateException("planted");
         }
-        return bytes(kind.path() + " says " + text);
+        return utf8(kind.path() + " says " + text);
     }
 
     @AfterEach
@@ -75,7 +75,7 @@ class PeersOverHttpTest {
 
     /** Sends a request to the receiver, byte for byte. */
     private HttpAnswer ask(String request) throws IOException {
-        return HttpConnection.exchange(receiver.port(), bytes(request));
+        return HttpConnection.exchange(receiver.port(), utf8(request));
     }
 
     /** Returns bytes that cannot be compressed. */
@@ -105,7 +105,7 @@ class PeersOverHttpTest {
         start(SECRET, Map.of());
         List<CompletableFuture<PeerReply>> replies = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            replies.add(sender.begin(Sender.at(receiver.port()), PeerRequest.Kind.BATCH, bytes("m" + i)));
+            replies.add(sender.begin(Sender.at(receiver.port()), PeerRequest.Kind.BATCH, utf8("m" + i)));
         }
 
         for (int i = 0; i < 100; i++) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.loop.Loop;
@@ -11,7 +12,6 @@ import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.testkit.Eventually;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,17 +60,13 @@ public final class Sender implements AutoCloseable {
         return reply;
     }
 
-    static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
     static void assertFailed(PeerReply reply, String... words) {
         assertThat(reply).isInstanceOfSatisfying(PeerReply.Failed.class, failed -> assertThat(failed.why())
                 .contains(words));
     }
 
     PeerReply send(PeerAddress to, PeerRequest.Kind kind, String message) {
-        return await(begin(to, kind, bytes(message)));
+        return await(begin(to, kind, utf8(message)));
     }
 
     PeerReply send(int port, String message) {

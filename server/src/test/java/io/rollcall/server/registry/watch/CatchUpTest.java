@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,7 +25,7 @@ class CatchUpTest {
         ScriptedConnection before = rig.settledStream();
         rig.json = shown -> {
             rendered++;
-            return WatchRig.utf8("{\"id\":\"" + shown.key().id() + "\",\"padding\":\"" + "x".repeat(1_000) + "\"}");
+            return utf8("{\"id\":\"" + shown.key().id() + "\",\"padding\":\"" + "x".repeat(1_000) + "\"}");
         };
         before.accept(0);
         for (int i = 0; i < MISSED; i++) {

@@ -1,5 +1,6 @@
 package io.rollcall.server.registry.watch;
 
+import static io.rollcall.testkit.RawRequest.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +16,7 @@ class FramesTest {
     private int padding = 50_000;
     private final Frames<Integer> frames = new Frames<>(
             IntStream.range(0, PIECES).boxed().toList(),
-            (piece, to) -> to.add(WatchRig.utf8("<" + piece + ">" + " ".repeat(padding))),
+            (piece, to) -> to.add(utf8("<" + piece + ">" + " ".repeat(padding))),
             (pieces, first, last) -> pieces);
 
     private List<String> rendered() {

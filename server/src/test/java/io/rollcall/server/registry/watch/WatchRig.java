@@ -1,5 +1,7 @@
 package io.rollcall.server.registry.watch;
 
+import static io.rollcall.testkit.RawRequest.utf8;
+
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
@@ -11,7 +13,6 @@ import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +42,6 @@ final class WatchRig {
         entries = core.entries();
         // A hub of its own, because the tests decide how an instance is rendered.
         hub = new WatchHub(core.source(), shown -> json.apply(shown), loop, loop, config);
-    }
-
-    static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     void register(String app, String id) {

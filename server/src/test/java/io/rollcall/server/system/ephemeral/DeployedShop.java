@@ -7,10 +7,9 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -24,7 +23,7 @@ final class DeployedShop implements AutoCloseable {
     /** Starts the server and then registers it. */
     DeployedShop(String app, String id, List<String> servers) {
         try {
-            http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+            http = HttpServer.create(Ports.loopback(0), 50);
         } catch (IOException taken) {
             throw new UncheckedIOException(taken);
         }

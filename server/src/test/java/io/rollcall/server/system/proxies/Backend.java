@@ -8,9 +8,8 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
 /** An instance of the application ORDERS, which answers each call with its id. */
@@ -21,7 +20,7 @@ final class Backend implements AutoCloseable {
 
     Backend(String id) throws IOException {
         this.id = id;
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 128);
+        server = HttpServer.create(Ports.loopback(0), 128);
         server.createContext("/", exchange -> {
             byte[] body = id.getBytes(StandardCharsets.UTF_8);
             // The JDK's server closes idle connections, which would race with a proxy that reuses them.
