@@ -145,11 +145,8 @@ public final class OwnRegistration implements Registration {
 
     private Map<String, String> entriesWithValues() {
         Map<String, String> copy = new TreeMap<>();
-        getMetadata().forEach((key, value) -> {
-            if (value != null) {
-                copy.put(key, value);
-            }
-        });
+        getMetadata().forEach(copy::put);
+        copy.values().removeIf(Objects::isNull);
         return copy;
     }
 }

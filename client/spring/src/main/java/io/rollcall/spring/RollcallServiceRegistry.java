@@ -47,7 +47,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     private @Nullable Instance registered;
     private OwnStatus status = OwnStatus.AT_START;
-    private CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> accepted = CompletableFuture.completedFuture(null);
 
     // Held calls use the following fields, and must not take the lock.
     /** The override that this application has set, in this run or by the drain of a killed one. */
@@ -123,12 +123,9 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
 
     /** Waits until a server has answered the registration, unless none has answered the look-ups. */
     void awaitAccepted(Duration limit) {
-        CompletableFuture<Void> answer;
-        synchronized (this) {
-            answer = accepted.copy();
-        }
         if (!client.freshness().stale()) {
-            answer.completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
+            accepted.copy()
+                    .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         }
     }

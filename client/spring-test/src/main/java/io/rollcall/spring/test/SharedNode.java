@@ -6,7 +6,6 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -67,7 +66,7 @@ final class SharedNode {
     private static Set<Instance> up(List<Instance> instances) {
         return instances.stream()
                 .filter(instance -> instance.status() == InstanceStatus.UP)
-                .collect(Collectors.toCollection(HashSet::new));
+                .collect(Collectors.toSet());
     }
 
     @Override

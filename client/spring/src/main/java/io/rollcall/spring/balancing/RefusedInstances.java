@@ -6,13 +6,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.LongSupplier;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
 
 /**
  * The instances of one service that this application could not connect to. The balancer leaves them out for 10 s or
  * until their entry changes, because the registry keeps a killed instance until its lease ends. The registry is not
  * notified, because the connection of this application may be broken instead. Thread-safe.
  */
-final class RefusedInstances {
+final class RefusedInstances implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     private static final long TIME_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final LongSupplier nanos;
@@ -30,6 +34,22 @@ final class RefusedInstances {
 
     RefusedInstances(LongSupplier nanos) {
         this.nanos = nanos;
+    }
+
+    @Override
+    public void onStart(Request<Object> request) {}
+
+    @Override
+    public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {}
+
+    /** Every balanced client of Spring reports its calls here, also Gateway and Feign. */
+    @Override
+    public void onComplete(CompletionContext<Object, ServiceInstance, Object> context) {
+        Throwable failure = context.getThrowable();
+        Response<ServiceInstance> choice = context.getLoadBalancerResponse();
+        if (failure != null && choice != null && choice.hasServer() && FailedCall.isUnconnected(failure)) {
+            add(choice.getServer());
+        }
     }
 
     /** @param called only its host and port count, because a gateway wraps the instance */

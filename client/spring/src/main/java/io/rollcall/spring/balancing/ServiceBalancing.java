@@ -26,14 +26,9 @@ import reactor.core.publisher.Flux;
  */
 @Configuration(proxyBeanMethods = false)
 class ServiceBalancing {
-    @Bean
+    @Bean({"rollcallRefusedInstances", "rollcallRefusalListener"})
     RefusedInstances rollcallRefusedInstances() {
         return new RefusedInstances(System::nanoTime);
-    }
-
-    @Bean
-    RefusalListener rollcallRefusalListener(RefusedInstances refused) {
-        return new RefusalListener(refused);
     }
 
     @Bean

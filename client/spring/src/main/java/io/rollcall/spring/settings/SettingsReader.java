@@ -24,19 +24,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /** Reads the starter's properties as they are at that moment, and translates the Eureka settings each time. */
-public final class SettingsReader {
+public record SettingsReader(
+        PropertyLookup lookup, Iterable<ConfigurationPropertySource> sources, PlaceholdersResolver placeholders) {
     public static final String PREFIX = "spring.cloud.rollcall";
-
-    private final PropertyLookup lookup;
-    private final Iterable<ConfigurationPropertySource> sources;
-    private final PlaceholdersResolver placeholders;
-
-    private SettingsReader(
-            PropertyLookup lookup, Iterable<ConfigurationPropertySource> sources, PlaceholdersResolver placeholders) {
-        this.lookup = lookup;
-        this.sources = sources;
-        this.placeholders = placeholders;
-    }
 
     /** Returns a reader that also sees sources which the environment gets later. */
     public static SettingsReader of(ConfigurableEnvironment environment) {
@@ -72,10 +62,6 @@ public final class SettingsReader {
         }
         return new SettingsReader(
                 lookup, List.of(values, new MapConfigurationPropertySource(entries)), PlaceholdersResolver.NONE);
-    }
-
-    public PropertyLookup lookup() {
-        return lookup;
     }
 
     public boolean isEnabled() {
