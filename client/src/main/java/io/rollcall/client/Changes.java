@@ -71,7 +71,6 @@ final class Changes implements Flow.Publisher<RegistryChange> {
     void close() {
         closed = true;
         List.copyOf(subscriptions).forEach(subscription -> subscription.end(subscription.subscriber::onComplete));
-        subscriptions.clear();
     }
 
     /** A subscriber and its pending changes. Compared by identity. */

@@ -73,20 +73,46 @@ public record Instance(
         return key.id();
     }
 
+    public Instance withKey(InstanceKey newKey) {
+        return newKey.equals(key)
+                ? this
+                : copy(
+                        newKey,
+                        status,
+                        securePort,
+                        dataCenter,
+                        lease,
+                        metadata,
+                        links,
+                        vips,
+                        labels,
+                        lastDirtyTimestamp);
+    }
+
     public Instance withStatus(InstanceStatus newStatus) {
         return newStatus == status
                 ? this
-                : copy(newStatus, securePort, dataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
+                : copy(
+                        key,
+                        newStatus,
+                        securePort,
+                        dataCenter,
+                        lease,
+                        metadata,
+                        links,
+                        vips,
+                        labels,
+                        lastDirtyTimestamp);
     }
 
     public Instance withLastDirtyTimestamp(long newDirty) {
         return newDirty == lastDirtyTimestamp
                 ? this
-                : copy(status, securePort, dataCenter, lease, metadata, links, vips, labels, newDirty);
+                : copy(key, status, securePort, dataCenter, lease, metadata, links, vips, labels, newDirty);
     }
 
     public Instance withMetadata(Map<String, String> newMetadata) {
-        return copy(status, securePort, dataCenter, lease, newMetadata, links, vips, labels, lastDirtyTimestamp);
+        return copy(key, status, securePort, dataCenter, lease, newMetadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     /** Returns a copy with {@code pairs} added; a pair replaces an existing one of the same name. */
@@ -97,30 +123,31 @@ public record Instance(
     }
 
     public Instance withLease(LeaseTerms newLease) {
-        return copy(status, securePort, dataCenter, newLease, metadata, links, vips, labels, lastDirtyTimestamp);
+        return copy(key, status, securePort, dataCenter, newLease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withVips(Vips newVips) {
-        return copy(status, securePort, dataCenter, lease, metadata, links, newVips, labels, lastDirtyTimestamp);
+        return copy(key, status, securePort, dataCenter, lease, metadata, links, newVips, labels, lastDirtyTimestamp);
     }
 
     public Instance withSecurePort(Port newPort) {
-        return copy(status, newPort, dataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
+        return copy(key, status, newPort, dataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withLinks(Links newLinks) {
-        return copy(status, securePort, dataCenter, lease, metadata, newLinks, vips, labels, lastDirtyTimestamp);
+        return copy(key, status, securePort, dataCenter, lease, metadata, newLinks, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withDataCenter(DataCenter newDataCenter) {
-        return copy(status, securePort, newDataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
+        return copy(key, status, securePort, newDataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withLabels(Labels newLabels) {
-        return copy(status, securePort, dataCenter, lease, metadata, links, vips, newLabels, lastDirtyTimestamp);
+        return copy(key, status, securePort, dataCenter, lease, metadata, links, vips, newLabels, lastDirtyTimestamp);
     }
 
     private Instance copy(
+            InstanceKey key,
             InstanceStatus status,
             Port securePort,
             DataCenter dataCenter,

@@ -3,7 +3,6 @@ package io.rollcall.client.tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -76,10 +75,7 @@ public final class PemFile {
 
     private String text() {
         boolean wide = bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFF + 0xFE;
-        Charset charset = !wide
-                ? StandardCharsets.ISO_8859_1
-                : (bytes[0] & 0xFF) == 0xFF ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
-        return new String(bytes, charset);
+        return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
     }
 
     private List<MatchResult> blocks() throws UnusableFileException {

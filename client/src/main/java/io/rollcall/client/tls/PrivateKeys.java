@@ -76,10 +76,7 @@ final class PrivateKeys {
 
     /** Encodes the length as briefly as possible, because Java accepts no other form. */
     private static byte[] element(int tag, byte[]... parts) {
-        int length = 0;
-        for (byte[] part : parts) {
-            length += part.length;
-        }
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         ByteBuffer element = ByteBuffer.allocate(4 + length).put((byte) tag);
         if (length > 0xFF) {
             element.put((byte) 0x82).put((byte) (length >> 8));

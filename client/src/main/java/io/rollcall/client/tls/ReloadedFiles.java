@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +74,7 @@ final class ReloadedFiles<T> {
     synchronized void refresh() {
         try {
             List<PemFile> now = read();
-            if (!isParsed(now)) {
+            if (IntStream.range(0, now.size()).anyMatch(i -> !now.get(i).hasSameContent(parsed.get(i)))) {
                 value = parser.parse(value, now);
                 parsed = now;
                 log.info("new connections use the new content of {}", paths);
@@ -86,14 +87,5 @@ final class ReloadedFiles<T> {
                 reported = why;
             }
         }
-    }
-
-    private boolean isParsed(List<PemFile> now) {
-        for (int i = 0; i < now.size(); i++) {
-            if (!now.get(i).hasSameContent(parsed.get(i))) {
-                return false;
-            }
-        }
-        return true;
     }
 }

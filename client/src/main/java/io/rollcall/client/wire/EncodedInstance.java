@@ -60,10 +60,7 @@ public final class EncodedInstance {
     }
 
     public static EncodedInstance of(Instance instance) {
-        return of(EurekaJson.statement(instance), instance);
-    }
-
-    private static EncodedInstance of(byte[] members, Instance instance) {
+        byte[] members = EurekaJson.statement(instance);
         return committed(members, instance.status(), instance.lease(), instance.vips(), instance.lastDirtyTimestamp());
     }
 
@@ -79,7 +76,7 @@ public final class EncodedInstance {
         if (!instance.key().equals(key)) {
             throw new IllegalArgumentException("a statement of another instance");
         }
-        return of(members, instance.withStatus(status).withLease(lease));
+        return committed(members, status, lease, instance.vips(), instance.lastDirtyTimestamp());
     }
 
     /**

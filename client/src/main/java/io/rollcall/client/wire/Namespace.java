@@ -96,7 +96,7 @@ public record Namespace(String name) implements Comparable<Namespace> {
 
     /** A stored instance without its namespace, as answers show it. */
     public static Instance shown(Instance instance) {
-        return withKey(instance, shown(instance.key()));
+        return instance.withKey(shown(instance.key()));
     }
 
     public boolean isPublic() {
@@ -129,27 +129,7 @@ public record Namespace(String name) implements Comparable<Namespace> {
 
     /** The stored form of an instance in this namespace. */
     public Instance stored(Instance instance) {
-        return withKey(instance, key(instance.app(), instance.id()));
-    }
-
-    private static Instance withKey(Instance from, InstanceKey key) {
-        return key.equals(from.key())
-                ? from
-                : new Instance(
-                        key,
-                        from.idGiven(),
-                        from.hostName(),
-                        from.ipAddr(),
-                        from.status(),
-                        from.port(),
-                        from.securePort(),
-                        from.dataCenter(),
-                        from.lease(),
-                        from.metadata(),
-                        from.links(),
-                        from.vips(),
-                        from.labels(),
-                        from.lastDirtyTimestamp());
+        return instance.withKey(key(instance.app(), instance.id()));
     }
 
     // The generated equals and hashCode call method handles, which the JVM's first compiler does not inline.

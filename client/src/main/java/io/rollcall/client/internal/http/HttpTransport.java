@@ -69,7 +69,7 @@ public record HttpTransport(
             });
             var unusedReply = exchange.handleAsync(
                     (response, failure) -> {
-                        RegistryReply reply = response != null
+                        RegistryReply reply = failure == null
                                 ? reply(request, response)
                                 : new RegistryReply.Unreachable(reasonOf(failure));
                         timer.cancel();
@@ -112,10 +112,7 @@ public record HttpTransport(
         return request instanceof RegistryRequest.FetchAll || request instanceof RegistryRequest.FetchDelta;
     }
 
-    static String reasonOf(@Nullable Throwable failure) {
-        if (failure == null) {
-            return "no answer";
-        }
+    static String reasonOf(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         SSLException tls = TlsFailure.find(cause);
