@@ -74,35 +74,17 @@ public record Instance(
     }
 
     public Instance withKey(InstanceKey newKey) {
-        return newKey.equals(key)
-                ? this
-                : copy(
-                        newKey,
-                        status,
-                        securePort,
-                        dataCenter,
-                        lease,
-                        metadata,
-                        links,
-                        vips,
-                        labels,
-                        lastDirtyTimestamp);
+        if (newKey.equals(key)) {
+            return this;
+        }
+        return copy(newKey, status, securePort, dataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withStatus(InstanceStatus newStatus) {
-        return newStatus == status
-                ? this
-                : copy(
-                        key,
-                        newStatus,
-                        securePort,
-                        dataCenter,
-                        lease,
-                        metadata,
-                        links,
-                        vips,
-                        labels,
-                        lastDirtyTimestamp);
+        if (newStatus == status) {
+            return this;
+        }
+        return copy(key, newStatus, securePort, dataCenter, lease, metadata, links, vips, labels, lastDirtyTimestamp);
     }
 
     public Instance withLastDirtyTimestamp(long newDirty) {
