@@ -239,4 +239,12 @@ public final class Commands {
                 .map(name -> "; did you mean " + name + "?")
                 .orElse("");
     }
+
+    @CommandLine.Command(name = "version", description = "Prints the versions of this program and of Java.")
+    static final class VersionCommand implements Subcommand {
+        @Override
+        public int run(Console console) {
+            return Commands.run(console, "--version");
+        }
+    }
 }

@@ -27,15 +27,14 @@ public final class HttpAddress {
     public static Optional<String> wrongKey(Config config, IOException failed) {
         String host = config.get(Keys.BIND);
         if (!canListen(host)) {
-            return Optional.of("bind (from " + config.setting(Keys.BIND).source() + "): " + host
+            return Optional.of(config.named(Keys.BIND) + ": " + host
                     + " is not an address of this machine; use one that is, or 0.0.0.0 for all of them");
         }
         int port = config.get(Keys.PORT);
         if (port > 0
                 && port < FIRST_UNPRIVILEGED
                 && String.valueOf(failed.getMessage()).contains("denied")) {
-            return Optional.of("port (from "
-                    + config.setting(Keys.PORT).source() + "): user " + System.getProperty("user.name")
+            return Optional.of(config.named(Keys.PORT) + ": user " + System.getProperty("user.name")
                     + " may not open port " + port + "; use a port from " + FIRST_UNPRIVILEGED + " on");
         }
         return Optional.empty();

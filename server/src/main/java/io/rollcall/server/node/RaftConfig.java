@@ -4,7 +4,6 @@ import io.rollcall.raft.model.PeerSecurity;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,7 +28,7 @@ public final class RaftConfig {
             return Optional.of(
                     config.get(Keys.RAFT_BIND).map(settings::listeningOn).orElse(settings));
         } catch (IllegalArgumentException wrong) {
-            throw refused(config, Keys.RAFT_BIND, wrong);
+            throw new InvalidConfigException(config.named(Keys.RAFT_BIND) + ": " + wrong.getMessage());
         }
     }
 
@@ -50,13 +49,8 @@ public final class RaftConfig {
                             KEPT_LOG_ENTRIES),
                     null);
         } catch (IllegalArgumentException wrong) {
-            throw refused(config, Keys.RAFT_MEMBERS, wrong);
+            throw new InvalidConfigException(config.named(Keys.RAFT_MEMBERS) + ": " + wrong.getMessage());
         }
-    }
-
-    private static InvalidConfigException refused(Config config, Key<?> key, IllegalArgumentException wrong) {
-        return new InvalidConfigException(
-                key.name() + " (from " + config.setting(key).source() + "): " + wrong.getMessage());
     }
 
     private static PeerSecurity security(Config config) {

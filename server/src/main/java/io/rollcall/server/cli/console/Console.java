@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.console;
 
+import io.rollcall.server.platform.logging.ControlCharacters;
 import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -49,6 +50,32 @@ public record Console(
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("told to stop");
+        }
+    }
+
+    /**
+     * Escapes the control characters that JSON permits in strings, such as U+009B, so that no registered text in a
+     * printed document can control the terminal.
+     */
+    private static final class EscapingWriter extends PrintWriter {
+        EscapingWriter(PrintWriter out) {
+            super(out, true);
+        }
+
+        @Override
+        public void write(String text, int offset, int length) {
+            String escaped = ControlCharacters.escapeInJson(text.substring(offset, offset + length));
+            super.write(escaped, 0, escaped.length());
+        }
+
+        @Override
+        public void write(char[] text, int offset, int length) {
+            write(new String(text, offset, length));
+        }
+
+        @Override
+        public void write(int unit) {
+            write(String.valueOf((char) unit));
         }
     }
 }

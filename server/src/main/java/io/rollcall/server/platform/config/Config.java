@@ -82,10 +82,9 @@ public final class Config {
     private Config checked() {
         Exposure.requirePermitted(this, bindAddress());
         if (!get(Keys.PEERS).isEmpty() && get(Keys.CLUSTER_SECRET_FILE).isEmpty()) {
-            throw new InvalidConfigException(
-                    "peers (from " + setting(Keys.PEERS).source()
-                            + ") need cluster-secret-file, by which the nodes know each other; make one with: openssl"
-                            + " rand -hex 32 > cluster-secret, and give every node a copy");
+            throw new InvalidConfigException(named(Keys.PEERS)
+                    + " need cluster-secret-file, by which the nodes know each other; make one with: openssl"
+                    + " rand -hex 32 > cluster-secret, and give every node a copy");
         }
         List<Member> members = get(Keys.RAFT_MEMBERS);
         if (members.size() > 1) {
@@ -126,6 +125,11 @@ public final class Config {
                     KeyTable.CORE.find(component.getAnnotation(Setting.class).key());
             return key == null ? Settings.defaultOf(component) : get(key);
         });
+    }
+
+    /** The name of a key and the source of its value, to begin a message about it. */
+    public String named(Key<?> key) {
+        return key.name() + " (from " + setting(key).source() + ")";
     }
 
     /** Returns the default for a key that this configuration was read without. */

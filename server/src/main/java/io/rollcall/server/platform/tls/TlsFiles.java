@@ -48,7 +48,8 @@ public final class TlsFiles {
                     config);
         } catch (UnusableFileException unusable) {
             boolean isKey = key.filter(unusable.file()::equals).isPresent();
-            throw refused(config, isKey ? Keys.TLS_KEY_FILE : Keys.TLS_CERTIFICATES_FILE, unusable);
+            Key<?> named = isKey ? Keys.TLS_KEY_FILE : Keys.TLS_CERTIFICATES_FILE;
+            throw new InvalidConfigException(config.named(named) + ": " + unusable.getMessage());
         }
     }
 
@@ -58,13 +59,8 @@ public final class TlsFiles {
             Optional<Path> file = config.get(key);
             return file.isPresent() ? Optional.of(TrustedFile.open(file.get())) : Optional.empty();
         } catch (UnusableFileException unusable) {
-            throw refused(config, key, unusable);
+            throw new InvalidConfigException(config.named(key) + ": " + unusable.getMessage());
         }
-    }
-
-    private static InvalidConfigException refused(Config config, Key<?> key, UnusableFileException unusable) {
-        return new InvalidConfigException(
-                key.name() + " (from " + config.setting(key).source() + "): " + unusable.getMessage());
     }
 
     /** Looks at the files every 10 s. The loop may block for the time of a slow disk. */

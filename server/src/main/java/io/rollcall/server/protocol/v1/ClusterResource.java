@@ -15,7 +15,6 @@ import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.platform.measurement.HeapUse;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.CertificateNames;
@@ -28,11 +27,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -79,13 +83,22 @@ public record ClusterResource(
     }
 
     private ClusterDocument.Heap heap() {
-        HeapUse heap = HeapUse.now();
         HeapBudget budget = registry.budget();
         Map<String, ClusterDocument.HeapShare> shares = new LinkedHashMap<>();
         for (Share share : Share.values()) {
             shares.put(share.label(), new ClusterDocument.HeapShare(budget.used(share), budget.capacity(share)));
         }
-        return new ClusterDocument.Heap(heap.liveBytes(), heap.maxBytes(), budget.limitBytes(), shares);
+        return new ClusterDocument.Heap(liveBytes(), Runtime.getRuntime().maxMemory(), budget.limitBytes(), shares);
+    }
+
+    /** What the last garbage collections left. Free memory says little: the JVM collects only when it needs room. */
+    private static long liveBytes() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .map(MemoryPoolMXBean::getCollectionUsage)
+                .filter(Objects::nonNull)
+                .mapToLong(MemoryUsage::getUsed)
+                .sum();
     }
 
     private List<String> warnings(ClusterReport report) {
