@@ -1,20 +1,25 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.RaftStore;
+import io.rollcall.raft.entry.HeapLimit;
 import io.rollcall.raft.model.MemberCertificates;
 import io.rollcall.raft.model.RaftEnvironment;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.State;
 import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.persistent.EntryHeap;
+import io.rollcall.server.registry.persistent.EntryFootprint;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -132,6 +137,25 @@ final class Persistence implements AutoCloseable {
         if (parts != null) {
             parts.checks.dialer().close();
             parts.store.close();
+        }
+    }
+
+    /**
+     * The heap for committed entries. They may exceed the budget, as data of an earlier release or of a node with a larger
+     * heap can, up to all the heap that the ephemeral instances leave.
+     */
+    private record EntryHeap(HeapBudget budget, Replica replica) implements HeapLimit {
+        @Override
+        public long bytes(InstanceKey key, EncodedInstance statement) {
+            return EntryFootprint.of(key, statement);
+        }
+
+        @Override
+        public Optional<String> whyTooSmall(long bytes) {
+            long registry = bytes + replica.bytes();
+            return budget.canHold(registry)
+                    ? Optional.empty()
+                    : Optional.of(budget.tooSmallFor("its persistent entries", registry));
         }
     }
 }

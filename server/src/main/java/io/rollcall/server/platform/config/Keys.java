@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The configuration keys of every node; a feature declares its own. Settings of the
@@ -23,6 +26,12 @@ import java.util.Optional;
  */
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();
+
+    /** An IPv6 address may stand in brackets. */
+    private static final Pattern MEMBER = Pattern.compile("([^@]+)@\\[?([^\\[\\]]+)\\]?:([0-9]{1,5})");
+
+    /** RFC 6454, section 6.2: scheme, host and, unless it is the scheme's default, port. */
+    private static final Pattern ORIGIN = Pattern.compile("https?://[^/?#@\\s]+");
 
     public static final Key<String> BIND = add(Key.text(
             "bind",
@@ -78,7 +87,7 @@ public final class Keys {
             "http://host, https://host or either with a port, separated by commas",
             "Origins, beside the node's own, whose pages may change the registry: the address that browsers use when a proxy or a host name stands in front of the node.",
             Key.Kind.COMMAS,
-            ListValues::origins));
+            Keys::origins));
     public static final Key<String> NAME = add(Key.text(
             "name",
             "rollcall",
@@ -133,7 +142,7 @@ public final class Keys {
             "name@host:port for each, separated by commas",
             "The nodes that hold the persistent entries, this one among them: the permanent name of each, and the address of its Raft port. If there are none, a node without `peers` holds them alone.",
             Key.Kind.COMMAS,
-            ListValues::members));
+            Keys::members));
     public static final Key<String> RAFT_CLUSTER = add(Key.text(
             "raft.cluster",
             "rollcall",
@@ -327,6 +336,30 @@ public final class Keys {
             throw new IllegalArgumentException("not a plain path");
         }
         return path;
+    }
+
+    private static List<String> origins(String text) {
+        List<String> origins = new ArrayList<>();
+        for (String each : text.isBlank() ? new String[0] : text.split(",", -1)) {
+            String origin = each.strip().toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+            if (!ORIGIN.matcher(origin).matches()) {
+                throw new IllegalArgumentException("'" + each.strip() + "' is not an origin");
+            }
+            origins.add(origin);
+        }
+        return List.copyOf(origins);
+    }
+
+    private static List<Member> members(String text) {
+        List<Member> members = new ArrayList<>();
+        for (String each : text.isBlank() ? new String[0] : text.split(",", -1)) {
+            Matcher member = MEMBER.matcher(each.trim());
+            if (!member.matches()) {
+                throw new IllegalArgumentException("'" + each.trim() + "' is no member");
+            }
+            members.add(new Member(member.group(1), member.group(2), Integer.parseInt(member.group(3))));
+        }
+        return List.copyOf(members);
     }
 
     private static Key<Optional<Path>> file(String name, String meaning) {
