@@ -73,8 +73,8 @@ public final class DigestTable implements RecordTable.Observer {
 
     private long hash(RegistryRecord record) {
         fixed.clear().putLong(key.high()).putLong(key.low()).position(BLOCK);
-        byte[] app = utf8(record.key().app());
-        byte[] id = utf8(record.key().id());
+        byte[] app = record.key().app().getBytes(StandardCharsets.UTF_8);
+        byte[] id = record.key().id().getBytes(StandardCharsets.UTF_8);
         // Hash the lengths first, so that different pairs of application and id cannot give the same bytes.
         fixed.putInt(app.length).putInt(id.length);
         byte[] last;
@@ -82,12 +82,12 @@ public final class DigestTable implements RecordTable.Observer {
             Version version = instance.version();
             fixed.put(INSTANCE);
             putVersion(version);
-            last = utf8(version.home().name());
+            last = version.home().name().getBytes(StandardCharsets.UTF_8);
         } else {
             OverrideRecord override = (OverrideRecord) record;
             InstanceStatus status = override.status();
             fixed.put(OVERRIDE).putLong(override.stamp());
-            last = utf8(status == null ? "" : status.name());
+            last = (status == null ? "" : status.name()).getBytes(StandardCharsets.UTF_8);
         }
         sha.update(fixed.array(), 0, fixed.position());
         sha.update(app);
@@ -103,9 +103,5 @@ public final class DigestTable implements RecordTable.Observer {
                 .put((byte) (version.tombstone() ? 1 : 0))
                 .putLong(version.contentHash())
                 .putLong(version.home().incarnation());
-    }
-
-    private static byte[] utf8(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }
