@@ -69,5 +69,12 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>system</id>
+      <properties>
+        <!-- These tests wait for more than half of their time. -->
+        <test.forks>3</test.forks>
+      </properties>
+    </profile>
   </profiles>
 </project>
