@@ -155,7 +155,7 @@
                       <resource>ratis-version.properties</resource>
                     </transformer>
                     <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                      <mainClass>io.rollcall.benchmarks.Main</mainClass>
+                      <mainClass>io.rollcall.benchmarks.Benchmarks</mainClass>
                       <manifestEntries>
                         <Multi-Release>true</Multi-Release>
                       </manifestEntries>

@@ -1,6 +1,6 @@
 package io.rollcall.benchmarks;
 
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ public final class ClassArchive implements AutoCloseable {
         writing.add("-XX:ArchiveClassesAtExit=" + archive.file());
         String data = archive.folder.resolve("data").toString();
         try (Server node = Server.rollcall(jar, writing, "--data-dir", data)) {
-            Request entry = Request.registerPersistent(Fleet.of(1).instance(0));
+            LoadRequest entry = LoadRequest.registerPersistent(Fleet.of(1).instance(0));
             Pace.await(
                     "a persistent entry",
                     TIMEOUT,

@@ -29,15 +29,21 @@ public final class Flags {
         String separator() default ",";
     }
 
-    /** An unknown flag, such as {@code --help}. The message lists the known ones. */
+    /** An unknown flag or mode, such as {@code --help}. The message lists the known ones. */
     static final class UsageException extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 
-        UsageException(String given, Map<String, String> values) {
-            super(values.entrySet().stream()
-                    .map(flag -> "\n  " + flag.getKey() + " " + flag.getValue())
-                    .collect(Collectors.joining("", given + ": these flags are allowed, each with a value:", "")));
+        UsageException(String message) {
+            super(message);
         }
+    }
+
+    /** Parses the flags that follow the first argument, which must be one of the modes. */
+    public static <R extends Record> R readAfterMode(Class<R> type, String[] arguments, String... modes) {
+        if (arguments.length == 0 || !List.of(modes).contains(arguments[0])) {
+            throw new UsageException("name one of these first, then flags or --help: " + String.join(", ", modes));
+        }
+        return read(type, List.of(arguments).subList(1, arguments.length), Map.of());
     }
 
     /**
@@ -53,7 +59,10 @@ public final class Flags {
         values.putAll(defaults);
         for (int i = 0; i < arguments.size(); i += 2) {
             if (!values.containsKey(arguments.get(i)) || i + 1 == arguments.size()) {
-                throw new UsageException(arguments.get(i), values);
+                throw new UsageException(arguments.get(i) + ": these flags are allowed, each with a value:"
+                        + values.entrySet().stream()
+                                .map(flag -> "\n  " + flag.getKey() + " " + flag.getValue())
+                                .collect(Collectors.joining()));
             }
             values.put(arguments.get(i), arguments.get(i + 1));
         }

@@ -49,6 +49,15 @@ class FlagsTest {
     }
 
     @Test
+    void a_missing_or_unknown_mode_is_reported_with_all_modes() {
+        for (String[] wrong : new String[][] {{}, {"--help"}, {"renw", "--writers", "1"}}) {
+            assertThatThrownBy(() -> Flags.readAfterMode(Given.class, wrong, "renew", "full"))
+                    .isInstanceOf(Flags.UsageException.class)
+                    .hasMessageEndingWith(": renew, full");
+        }
+    }
+
+    @Test
     void a_value_that_is_not_a_number_is_reported_with_its_flag() {
         assertThatThrownBy(() -> read("--writers", "1,many")).hasMessageContainingAll("--writers 1,many", "number");
     }

@@ -1,6 +1,6 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.full;
+import static io.rollcall.client.ClientFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ class ChangesTest {
     private static final Instance ONE = up("ORDERS", "o-1");
     private static final Instance TWO = up("ORDERS", "o-2");
     private static final Instance STOCK = up("STOCK", "s-1");
-    private static final Directory EMPTY = InstanceFixtures.directory(full());
+    private static final Directory EMPTY = ClientFixtures.directory(full());
 
     private final ManualLoop loop = new ManualLoop();
     private final EventCounter events = new EventCounter();
@@ -87,7 +87,7 @@ class ChangesTest {
 
     private void becomes(Instance... instances) {
         Directory before = known;
-        known = InstanceFixtures.directory(full(instances));
+        known = ClientFixtures.directory(full(instances));
         loop.execute(() -> changes.changed(before, known));
         loop.settle();
     }
@@ -202,7 +202,7 @@ class ChangesTest {
         request(recorder, Long.MAX_VALUE);
         for (int i = 0; i < 100; i++) {
             Directory before = known;
-            known = InstanceFixtures.directory(full(up("ORDERS", "n-" + i)));
+            known = ClientFixtures.directory(full(up("ORDERS", "n-" + i)));
             behind.changed(before, known);
             loop.settle();
         }

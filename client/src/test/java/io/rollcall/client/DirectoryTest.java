@@ -1,6 +1,6 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.added;
+import static io.rollcall.client.ClientFixtures.added;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 

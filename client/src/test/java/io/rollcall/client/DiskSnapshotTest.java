@@ -1,6 +1,6 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.full;
+import static io.rollcall.client.ClientFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

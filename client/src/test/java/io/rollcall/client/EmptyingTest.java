@@ -1,11 +1,11 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.answer;
-import static io.rollcall.client.InstanceFixtures.deleted;
-import static io.rollcall.client.InstanceFixtures.full;
-import static io.rollcall.client.InstanceFixtures.hash;
-import static io.rollcall.client.InstanceFixtures.shown;
-import static io.rollcall.client.InstanceFixtures.snapshot;
+import static io.rollcall.client.ClientFixtures.answer;
+import static io.rollcall.client.ClientFixtures.deleted;
+import static io.rollcall.client.ClientFixtures.full;
+import static io.rollcall.client.ClientFixtures.hash;
+import static io.rollcall.client.ClientFixtures.shown;
+import static io.rollcall.client.ClientFixtures.snapshot;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -45,7 +45,7 @@ class EmptyingTest {
     }
 
     private static WatchSignal gone(Instance[] instances, int from, int to) {
-        return InstanceFixtures.gone("t", Arrays.copyOfRange(instances, from, to));
+        return ClientFixtures.gone("t", Arrays.copyOfRange(instances, from, to));
     }
 
     @Test

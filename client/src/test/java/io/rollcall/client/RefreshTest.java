@@ -1,10 +1,10 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.added;
-import static io.rollcall.client.InstanceFixtures.answer;
-import static io.rollcall.client.InstanceFixtures.deleted;
-import static io.rollcall.client.InstanceFixtures.full;
-import static io.rollcall.client.InstanceFixtures.hash;
+import static io.rollcall.client.ClientFixtures.added;
+import static io.rollcall.client.ClientFixtures.answer;
+import static io.rollcall.client.ClientFixtures.deleted;
+import static io.rollcall.client.ClientFixtures.full;
+import static io.rollcall.client.ClientFixtures.hash;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.full;
+import static io.rollcall.client.ClientFixtures.full;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.ManualLoop;

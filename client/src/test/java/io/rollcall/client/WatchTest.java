@@ -1,9 +1,9 @@
 package io.rollcall.client;
 
-import static io.rollcall.client.InstanceFixtures.added;
-import static io.rollcall.client.InstanceFixtures.gone;
-import static io.rollcall.client.InstanceFixtures.shown;
-import static io.rollcall.client.InstanceFixtures.snapshot;
+import static io.rollcall.client.ClientFixtures.added;
+import static io.rollcall.client.ClientFixtures.gone;
+import static io.rollcall.client.ClientFixtures.shown;
+import static io.rollcall.client.ClientFixtures.snapshot;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +44,7 @@ class WatchTest {
 
     private static WatchSignal part(Instance... instances) {
         return new WatchSignal.Snapshot(
-                Arrays.stream(instances).map(InstanceFixtures::added).toList(), false, null);
+                Arrays.stream(instances).map(ClientFixtures::added).toList(), false, null);
     }
 
     private static WatchSignal missed(String token, Instance instance) {

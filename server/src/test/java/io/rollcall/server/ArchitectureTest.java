@@ -160,7 +160,7 @@ class ArchitectureTest {
     /** Rules, each with classes that it must reject. */
     static Stream<Arguments> planted() {
         return Stream.of(
-                of(staysWithin("client"), "client.planted.UsesReplication", "client.planted.UsesALibrary"),
+                of(staysWithin("client"), "client.planted.UsesAReplica", "client.planted.UsesALibrary"),
                 of(staysWithin("replication"), "replication.planted.UsesTheServer", "replication.planted.UsesRaft"),
                 of(staysWithin("raft"), "raft.planted.UsesReplication"),
                 of(ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS, "raft.planted.UsesTheAppender"),

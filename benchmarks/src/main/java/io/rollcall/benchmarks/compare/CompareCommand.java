@@ -2,7 +2,7 @@ package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
-import io.rollcall.benchmarks.Machine;
+import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ public final class CompareCommand {
             Report report, CompareSettings settings, boolean quick, Reference reference, String command) {
         report.fact("command", "compare " + command);
         report.fact("begun", Instant.now().truncatedTo(ChronoUnit.SECONDS));
-        report.fact("machine", Machine.describe().replace("machine: ", ""));
+        report.fact("machine", Hardware.describe().replace("machine: ", ""));
         report.fact("compared with", reference.version() + ", on the same JDK");
         report.fact("flags of each server's JVM", String.join(" ", settings.jvm()));
         report.fact(

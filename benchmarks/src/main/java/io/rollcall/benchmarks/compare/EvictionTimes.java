@@ -3,7 +3,7 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Jvm;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
@@ -67,7 +67,7 @@ final class EvictionTimes {
     }
 
     private static boolean isGone(Server node, int number) {
-        int status = node.status(HttpConnection.get(Request.path(KilledInstance.instance(number))));
+        int status = node.status(HttpConnection.get(LoadRequest.path(KilledInstance.instance(number))));
         if (status != 200 && status != 404) {
             throw new IllegalStateException("a read was answered " + status);
         }

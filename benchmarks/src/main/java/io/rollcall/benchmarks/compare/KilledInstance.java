@@ -3,7 +3,7 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.Instances;
 import java.io.IOException;
@@ -30,11 +30,11 @@ final class KilledInstance {
         Instance instance = instance(Integer.parseInt(arguments[1]));
         // A Eureka server doubles the lease with the first renewal, which every real instance has sent after a short
         // time.
-        Load.send(port, 1, Request.register(instance), Request.renew(instance));
+        Load.send(port, 1, LoadRequest.register(instance), LoadRequest.renew(instance));
         System.out.println(REGISTERED);
         while (true) {
             Pace.pause(Duration.ofSeconds(30));
-            Load.send(port, 1, Request.renew(instance));
+            Load.send(port, 1, LoadRequest.renew(instance));
         }
     }
 }

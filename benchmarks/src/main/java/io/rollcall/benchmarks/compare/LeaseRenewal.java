@@ -3,7 +3,7 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ final class LeaseRenewal {
 
     private final List<Server> servers;
     private final int connections;
-    private Request[] renewals = {};
+    private LoadRequest[] renewals = {};
     private long renewedAt;
 
     LeaseRenewal(List<Server> servers, int connections) {
@@ -24,8 +24,8 @@ final class LeaseRenewal {
 
     /** Registers these instances with all servers. */
     void register(Fleet fleet) throws IOException {
-        send(Request.registrations(fleet));
-        renewals = Request.renewals(fleet);
+        send(LoadRequest.registrations(fleet));
+        renewals = LoadRequest.renewals(fleet);
     }
 
     /** Renews all instances if it is time. Returns whether it was. */
@@ -37,7 +37,7 @@ final class LeaseRenewal {
         return due;
     }
 
-    private void send(Request[] requests) throws IOException {
+    private void send(LoadRequest[] requests) throws IOException {
         for (Server server : servers) {
             Load.send(server.port(), connections, requests);
         }

@@ -4,7 +4,7 @@ import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,9 +66,9 @@ final class Memory {
     }
 
     private static void grow(Server server, CompareSettings settings, int from, int to) throws IOException {
-        Request[] requests = IntStream.range(from, to)
-                .mapToObj(i -> Request.register(WHOLE.instance(i)))
-                .toArray(Request[]::new);
+        LoadRequest[] requests = IntStream.range(from, to)
+                .mapToObj(i -> LoadRequest.register(WHOLE.instance(i)))
+                .toArray(LoadRequest[]::new);
         Load.send(server.port(), settings.connections(), requests);
         server.awaitShown(to);
         Pace.pause(AFTER_RETENTION);
@@ -76,7 +76,7 @@ final class Memory {
     }
 
     private static void ask(Server server) throws IOException {
-        Request application = Request.application(WHOLE.instance(0).app());
-        Load.send(server.port(), 1, Request.full(), Request.delta(), application);
+        LoadRequest application = LoadRequest.application(WHOLE.instance(0).app());
+        Load.send(server.port(), 1, LoadRequest.full(), LoadRequest.delta(), application);
     }
 }

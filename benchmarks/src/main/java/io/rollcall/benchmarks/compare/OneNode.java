@@ -3,8 +3,8 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
-import io.rollcall.benchmarks.load.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class OneNode implements AutoCloseable {
 
     private final List<Server> all;
     private final LeaseRenewal leases;
-    private final Map<Integer, Supplier<Request>> changes = new HashMap<>();
+    private final Map<Integer, Supplier<LoadRequest>> changes = new HashMap<>();
     private Fleet fleet = SMALL;
 
     OneNode(CompareSettings settings, boolean quick, Servers servers, Report report) throws IOException {
@@ -68,7 +68,7 @@ final class OneNode implements AutoCloseable {
         awaitShown();
         if (!quick) {
             fullReads("1,000", defaults);
-            changingReads("full read, 1,000 instances, while 10 change a second", fresh, Request.full());
+            changingReads("full read, 1,000 instances, while 10 change a second", fresh, LoadRequest.full());
             fill(LARGE);
             awaitShown();
         }
@@ -78,14 +78,14 @@ final class OneNode implements AutoCloseable {
         }
         registrations();
         fullReads("10,000", defaults);
-        changingReads("full read, 10,000 instances, while 10 change a second", fresh, Request.full());
+        changingReads("full read, 10,000 instances, while 10 change a second", fresh, LoadRequest.full());
         if (!quick) {
             oneApplication();
         }
-        changingReads("delta, while 10 of 10,000 change a second", fresh, Request.delta());
+        changingReads("delta, while 10 of 10,000 change a second", fresh, LoadRequest.delta());
         if (!quick) {
-            changingReads("full read, 10,000 instances, while 10 change a second", defaults, Request.full());
-            changingReads("delta, while 10 of 10,000 change a second", defaults, Request.delta());
+            changingReads("full read, 10,000 instances, while 10 change a second", defaults, LoadRequest.full());
+            changingReads("delta, while 10 of 10,000 change a second", defaults, LoadRequest.delta());
             latencies();
         }
     }
@@ -93,7 +93,7 @@ final class OneNode implements AutoCloseable {
     private void fill(Fleet larger) throws IOException {
         fleet = larger;
         leases.register(fleet);
-        all.forEach(server -> changes.put(server.port(), Request.endlessChanges(fleet)));
+        all.forEach(server -> changes.put(server.port(), LoadRequest.endlessChanges(fleet)));
     }
 
     /** Waits until all servers show all instances. Answers of a Eureka server may be 30 s old. */
@@ -105,12 +105,12 @@ final class OneNode implements AutoCloseable {
 
     /** Warms up all servers with the requests of the measurement. A JVM that still compiles is several times slower. */
     private void warmUp() throws IOException {
-        List<Supplier<Request>> kinds = List.of(
-                Load.inTurns(Request.renewals(fleet)),
-                Load.inTurns(Request.changes(fleet)),
-                Request::full,
-                Request::delta,
-                () -> Request.application(fleet.instance(0).app()));
+        List<Supplier<LoadRequest>> kinds = List.of(
+                Load.inTurns(LoadRequest.renewals(fleet)),
+                Load.inTurns(LoadRequest.changes(fleet)),
+                LoadRequest::full,
+                LoadRequest::delta,
+                () -> LoadRequest.application(fleet.instance(0).app()));
         for (Server server : all) {
             System.err.println("warming up " + server.name() + " for " + settings.warmUp() + " s");
             long until =
@@ -142,14 +142,14 @@ final class OneNode implements AutoCloseable {
     }
 
     /** @param requests one supplier for each side, which continues in the next window where it stopped */
-    private void closed(List<Row> rows, PerSide<Server> servers, PerSide<Supplier<Request>> requests)
+    private void closed(List<Row> rows, PerSide<Server> servers, PerSide<Supplier<LoadRequest>> requests)
             throws IOException, InterruptedException {
         measure(rows, servers, (side, server) -> Pressure.closed(
                         server, settings.connections(), requests.of(side), settings.window())
                 .figures());
     }
 
-    private static PerSide<Supplier<Request>> each(Request... requests) {
+    private static PerSide<Supplier<LoadRequest>> each(LoadRequest... requests) {
         return new PerSide<>(Load.inTurns(requests), Load.inTurns(requests));
     }
 
@@ -161,27 +161,27 @@ final class OneNode implements AutoCloseable {
 
     private void renewals(String what, PerSide<Server> servers) throws IOException, InterruptedException {
         String how = "PUT of one of 10,000 instances in an order that jumps about, each answered 200; closed loop";
-        closed(rateAndCost(what, how), servers, each(Request.renewals(fleet)));
+        closed(rateAndCost(what, how), servers, each(LoadRequest.renewals(fleet)));
     }
 
     private void registrations() throws IOException, InterruptedException {
         String how = "POST of 1.2 KB of JSON that changes the metadata of one of 10,000 instances, each answered 204;"
                 + " closed loop";
-        closed(rateAndCost("register", how), defaults, each(Request.changes(fleet)));
+        closed(rateAndCost("register", how), defaults, each(LoadRequest.changes(fleet)));
     }
 
     private void fullReads(String count, PerSide<Server> servers) throws IOException, InterruptedException {
         String how = "GET of all instances, gzip, nothing changing, so both answer from their caches; closed" + " loop";
-        closed(rateAndCost("full read, " + count + " instances", how), servers, each(Request.full()));
+        closed(rateAndCost("full read, " + count + " instances", how), servers, each(LoadRequest.full()));
     }
 
     private void oneApplication() throws IOException, InterruptedException {
         String how = "GET with Accept-Encoding: gzip; Eureka answers this one without compression; closed loop";
-        Request read = Request.application(fleet.instance(0).app());
+        LoadRequest read = LoadRequest.application(fleet.instance(0).app());
         closed(rateAndCost("one application of 100 instances", how), defaults, each(read));
     }
 
-    private void changingReads(String what, PerSide<Server> servers, Request read)
+    private void changingReads(String what, PerSide<Server> servers, LoadRequest read)
             throws IOException, InterruptedException {
         boolean newest = servers.equals(fresh);
         boolean delta = read.name().equals("delta");
@@ -203,14 +203,14 @@ final class OneNode implements AutoCloseable {
     }
 
     private void latencies() throws IOException, InterruptedException {
-        latency("renew at 1,000 a second", RENEWALS_A_SECOND, Request.renewals(fleet));
-        latency("full read of 10,000 at 100 a second", READS_A_SECOND, Request.full());
+        latency("renew at 1,000 a second", RENEWALS_A_SECOND, LoadRequest.renewals(fleet));
+        latency("full read of 10,000 at 100 a second", READS_A_SECOND, LoadRequest.full());
     }
 
-    private void latency(String what, double rate, Request... requests) throws IOException, InterruptedException {
+    private void latency(String what, double rate, LoadRequest... requests) throws IOException, InterruptedException {
         String how = "at a fixed rate; time counts from when a request was due, so that a server that stalls is"
                 + " charged with all who would have come meanwhile";
-        PerSide<Supplier<Request>> suppliers = each(requests);
+        PerSide<Supplier<LoadRequest>> suppliers = each(requests);
         measure(
                 List.of(Row.less(what + ": p50", "ms", how), Row.less(what + ": p99", "ms", how)),
                 defaults,

@@ -5,7 +5,7 @@ import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.ParallelTasks;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.TestProcess;
@@ -80,7 +80,7 @@ final class SlowPropagation {
     }
 
     private List<Double> renew(ThreeNodeCluster cluster) throws IOException {
-        try (Load load = new Load(cluster.a().port(), 2, Load.inTurns(Request.renewals(fleet)))) {
+        try (Load load = new Load(cluster.a().port(), 2, Load.inTurns(LoadRequest.renewals(fleet)))) {
             while (unfinished.get() > 0) {
                 load.atRate(RENEWALS_A_SECOND, Duration.ofSeconds(1));
             }
@@ -146,7 +146,7 @@ final class SlowPropagation {
                 Instance instance = Instances.up(APPLICATION, "news-" + round).withLastDirtyTimestamp(Fleet.DIRTY);
                 for (Side side : Side.values()) {
                     begun.of(side).add(System.nanoTime());
-                    Load.send(clusters.of(side).a().port(), 1, Request.register(instance));
+                    Load.send(clusters.of(side).a().port(), 1, LoadRequest.register(instance));
                 }
                 Pace.pause(REGISTRATION_INTERVAL);
             }

@@ -1,6 +1,6 @@
 package io.rollcall.benchmarks.compare;
 
-import io.rollcall.benchmarks.Cluster;
+import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
@@ -35,9 +35,9 @@ record ThreeNodeCluster(List<Server> nodes, LongSupplier carried) implements Aut
     }
 
     static ThreeNodeCluster rollcall(CompareSettings settings) throws IOException {
-        Cluster cluster = new Cluster(
-                        settings.server(), settings.jvm(), Cluster.NAMES, Cluster.Links.COUNTED, name -> List.of())
-                .start(Cluster.NAMES);
+        NodeGroup cluster = new NodeGroup(
+                        settings.server(), settings.jvm(), NodeGroup.NAMES, NodeGroup.Links.COUNTED, name -> List.of())
+                .start(NodeGroup.NAMES);
         return new ThreeNodeCluster(cluster.nodes(), cluster::carried);
     }
 

@@ -4,8 +4,8 @@ import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
-import io.rollcall.benchmarks.load.Request;
 import io.rollcall.benchmarks.load.Visibility;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,8 +65,8 @@ final class TwoClusters implements AutoCloseable {
     }
 
     private void warmUp() throws IOException, InterruptedException {
-        List<Supplier<Request>> kinds =
-                List.of(Load.inTurns(Request.renewals(FLEET)), Load.inTurns(Request.changes(FLEET)));
+        List<Supplier<LoadRequest>> kinds =
+                List.of(Load.inTurns(LoadRequest.renewals(FLEET)), Load.inTurns(LoadRequest.changes(FLEET)));
         for (ThreeNodeCluster cluster : clusters.both()) {
             System.err.println("warming up a cluster for " + settings.warmUp() + " s");
             long until =
@@ -147,7 +147,7 @@ final class TwoClusters implements AutoCloseable {
 
     private void renewals() throws IOException, InterruptedException {
         Duration time = settings.window().multipliedBy(2);
-        Supplier<Request> renewals = Load.inTurns(Request.renewals(FLEET));
+        Supplier<LoadRequest> renewals = Load.inTurns(LoadRequest.renewals(FLEET));
         PerSide<Double> atRest = new PerSide<>(leastAtRest(clusters.rollcall()), leastAtRest(clusters.spring()));
         String how = COSTED_RENEWALS_A_SECOND + " renewals a second at A for " + time.toSeconds() + " s";
         rounds(

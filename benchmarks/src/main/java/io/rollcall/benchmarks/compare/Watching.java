@@ -3,7 +3,7 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
@@ -44,7 +44,7 @@ final class Watching implements AutoCloseable {
         try (HttpConnection writing = writeAt.connect()) {
             long started = System.nanoTime();
             for (int i = 0; i < count; i++) {
-                Request register = Request.register(instance(first + i));
+                LoadRequest register = LoadRequest.register(instance(first + i));
                 long due = started + (long) (i * 1e9 / RATE);
                 Pace.until(due);
                 long sent = System.nanoTime();
@@ -55,7 +55,7 @@ final class Watching implements AutoCloseable {
                 took.recordValue(seen.await(instance(first + i).id(), TIMEOUT) - from[i]);
             }
             for (int i = 0; i < count; i++) {
-                writing.ask(Request.cancel(instance(first + i)).bytes()).expect(200, "a cancel");
+                writing.ask(LoadRequest.cancel(instance(first + i)).bytes()).expect(200, "a cancel");
             }
         }
         return took;

@@ -1,7 +1,7 @@
 package io.rollcall.benchmarks.consensus;
 
-import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Disk;
+import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
@@ -34,17 +34,17 @@ record EtcdGroup(Path directory, List<Server> nodes) implements Group {
         if (!version.startsWith("etcd Version: 3.")) {
             throw new IOException(program + " is not etcd 3; its version is: " + version);
         }
-        int count = Cluster.NAMES.size();
+        int count = NodeGroup.NAMES.size();
         List<Integer> ports = Ports.free(2 * count);
         List<String> peers = ports.subList(count, 2 * count).stream()
                 .map(port -> "http://127.0.0.1:" + port)
                 .toList();
         String cluster = IntStream.range(0, count)
-                .mapToObj(i -> Cluster.NAMES.get(i) + "=" + peers.get(i))
+                .mapToObj(i -> NodeGroup.NAMES.get(i) + "=" + peers.get(i))
                 .collect(Collectors.joining(","));
         EtcdGroup group = new EtcdGroup(Files.createTempDirectory(below, "etcd-benchmark-"), new ArrayList<>());
         for (int i = 0; i < count; i++) {
-            group.launch(program, Cluster.NAMES.get(i), ports.get(i), peers.get(i), cluster);
+            group.launch(program, NodeGroup.NAMES.get(i), ports.get(i), peers.get(i), cluster);
         }
         for (Server node : group.nodes) {
             node.awaitAnswer("/health");

@@ -9,7 +9,7 @@ import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.UnexpectedAnswerException;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Links;
@@ -119,7 +119,7 @@ final class Restart {
         double seconds = (System.nanoTime() - started) / 1e9;
         Figures.say(
                 "registered %d persistent entries of %d bytes in %.1f s, %.0f/s",
-                instances.size(), Registrations.value(instances.get(0)).length, seconds, instances.size() / seconds);
+                instances.size(), Workload.value(instances.get(0)).length, seconds, instances.size() / seconds);
     }
 
     /** Returns false if there was temporarily no quorum, which is not what is measured here. */
@@ -146,7 +146,7 @@ final class Restart {
         }
         Map<Server, Double> ready = new HashMap<>();
         Map<Server, Double> shown = new HashMap<>();
-        byte[] lastEntry = HttpConnection.get(Request.path(instances.get(instances.size() - 1)));
+        byte[] lastEntry = HttpConnection.get(LoadRequest.path(instances.get(instances.size() - 1)));
         started.keySet().forEach(Server::awaitListening);
         Pace.await("all nodes to show all entries", TIMEOUT, POLL_INTERVAL, () -> {
             for (Map.Entry<Server, Long> each : started.entrySet()) {

@@ -1,12 +1,12 @@
 package io.rollcall.benchmarks.consensus;
 
-import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Fleet;
+import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Protocol;
-import io.rollcall.benchmarks.load.Request;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 /** Rollcall nodes with persistent entries. */
 final class RollcallGroup implements Group {
     private final Path directory;
-    private final Cluster cluster;
+    private final NodeGroup cluster;
     private final List<String> names;
 
     /** The members in the configuration of each node. */
@@ -36,7 +36,7 @@ final class RollcallGroup implements Group {
         ALONE
     }
 
-    private RollcallGroup(Path directory, Cluster cluster, List<String> names) {
+    private RollcallGroup(Path directory, NodeGroup cluster, List<String> names) {
         this.directory = directory;
         this.cluster = cluster;
         this.names = names;
@@ -45,8 +45,8 @@ final class RollcallGroup implements Group {
     /** Starts the nodes and waits until they are connected. There are no persistent entries yet. */
     static RollcallGroup start(ConsensusSettings settings, Members members) throws IOException {
         Path directory = Files.createTempDirectory(settings.directory(), "rollcall-data-");
-        List<Integer> ports = Ports.free(Cluster.NAMES.size());
-        List<String> names = members == Members.ALONE ? Cluster.NAMES.subList(0, 1) : Cluster.NAMES;
+        List<Integer> ports = Ports.free(NodeGroup.NAMES.size());
+        List<String> names = members == Members.ALONE ? NodeGroup.NAMES.subList(0, 1) : NodeGroup.NAMES;
         Function<String, List<String>> extraArguments = name -> {
             List<String> arguments = new ArrayList<>(
                     List.of("--data-dir", directory.resolve(name).toString()));
@@ -55,7 +55,8 @@ final class RollcallGroup implements Group {
             }
             return arguments;
         };
-        Cluster cluster = new Cluster(settings.server(), settings.flags(), names, Cluster.Links.DIRECT, extraArguments)
+        NodeGroup cluster = new NodeGroup(
+                        settings.server(), settings.flags(), names, NodeGroup.Links.DIRECT, extraArguments)
                 .start(names);
         // Connected nodes may still wait for persistent entries, and answer no reads before.
         for (Server node : cluster.nodes()) {
@@ -66,8 +67,8 @@ final class RollcallGroup implements Group {
 
     /** The value of {@code raft.members}. */
     private static String list(List<Integer> ports) {
-        return IntStream.range(0, Cluster.NAMES.size())
-                .mapToObj(i -> Cluster.NAMES.get(i) + "@127.0.0.1:" + ports.get(i))
+        return IntStream.range(0, NodeGroup.NAMES.size())
+                .mapToObj(i -> NodeGroup.NAMES.get(i) + "@127.0.0.1:" + ports.get(i))
                 .collect(Collectors.joining(","));
     }
 
@@ -81,7 +82,7 @@ final class RollcallGroup implements Group {
         return cluster.nodes();
     }
 
-    Cluster cluster() {
+    NodeGroup cluster() {
         return cluster;
     }
 
@@ -90,9 +91,9 @@ final class RollcallGroup implements Group {
      * request may have to be repeated.
      */
     void wake(Instance first) throws IOException {
-        Request request = Request.registerPersistent(first);
+        LoadRequest request = LoadRequest.registerPersistent(first);
         for (Server node : nodes()) {
-            Cluster.await("a first persistent entry", () -> node.status(request.bytes()) == request.expected());
+            NodeGroup.await("a first persistent entry", () -> node.status(request.bytes()) == request.expected());
         }
         awaitLeader();
     }
@@ -100,7 +101,7 @@ final class RollcallGroup implements Group {
     /** Waits until all running nodes have the same entries and one leader, and returns it. */
     Server awaitLeader() throws IOException {
         List<Server> leaders = new ArrayList<>();
-        Cluster.await("the nodes to have one leader and to hold the same", () -> {
+        NodeGroup.await("the nodes to have one leader and to hold the same", () -> {
             leaders.clear();
             Set<Long> seqs = new TreeSet<>();
             for (Server node : nodes()) {
@@ -117,7 +118,7 @@ final class RollcallGroup implements Group {
 
     /** Registers persistent instances from several connections. */
     void register(int writers, List<Instance> instances) throws IOException {
-        try (Load load = new Load(ports(), writers, Protocol.HTTP, Registrations.persistent(instances, Fleet.DIRTY))) {
+        try (Load load = new Load(ports(), writers, Protocol.HTTP, Workload.persistent(instances, Fleet.DIRTY))) {
             load.some(instances.size());
         }
     }

@@ -16,7 +16,7 @@ import org.HdrHistogram.Histogram;
  */
 record WriteWindow(double perSecond, Histogram latency, double cpuMicros, Map<String, Double> counted) {
     /** Each writer sends its next write when it has the answer to the last one. */
-    static WriteWindow of(Side side, int writers, Duration time) throws IOException {
+    static WriteWindow of(Contender side, int writers, Duration time) throws IOException {
         Group group = side.group();
         try (Load load = new Load(group.ports(), writers, side.protocol(), side.requests())) {
             Map<String, Long> countedBefore = group.counted();

@@ -36,22 +36,23 @@ final class Writes {
     static void run(ConsensusSettings settings, TableReport report) throws IOException, InterruptedException {
         Disk.describe(settings.directory());
         Figures.say(
-                "values of %d bytes, %d keys", Registrations.value(Side.FLEET.instance(0)).length, Side.FLEET.size());
+                "values of %d bytes, %d keys",
+                Workload.value(Contender.FLEET.instance(0)).length, Contender.FLEET.size());
         List<Group> groups = new ArrayList<>();
-        List<Side> sides = new ArrayList<>();
+        List<Contender> sides = new ArrayList<>();
         try {
             if (settings.sides().contains("rollcall")) {
-                sides.add(Side.rollcall(start(settings, groups)));
+                sides.add(Contender.rollcall(start(settings, groups)));
             }
             if (settings.sides().contains("before")) {
-                sides.add(Side.before(start(settings.withBefore(), groups)));
+                sides.add(Contender.before(start(settings.withBefore(), groups)));
             }
             if (settings.sides().contains("grpc") || settings.sides().contains("gateway")) {
                 Figures.say("%s", EtcdGroup.version(settings.etcd()));
                 EtcdGroup etcd = EtcdGroup.start(settings.etcd(), settings.directory());
                 groups.add(etcd);
-                sides.add(Side.grpc(etcd));
-                sides.add(Side.gateway(etcd));
+                sides.add(Contender.grpc(etcd));
+                sides.add(Contender.gateway(etcd));
             }
             sides.removeIf(side -> !settings.sides().contains(side.flag()));
             new Writes(settings).measure(sides, report);
@@ -65,12 +66,12 @@ final class Writes {
     private static RollcallGroup start(ConsensusSettings settings, List<Group> groups) throws IOException {
         RollcallGroup started = RollcallGroup.start(settings, RollcallGroup.Members.ALL);
         groups.add(started);
-        started.wake(Side.FLEET.instance(0));
+        started.wake(Contender.FLEET.instance(0));
         return started;
     }
 
-    private void measure(List<Side> sides, TableReport report) throws IOException, InterruptedException {
-        for (Side side : sides) {
+    private void measure(List<Contender> sides, TableReport report) throws IOException, InterruptedException {
+        for (Contender side : sides) {
             warmUp(side, Collections.max(settings.writers()));
         }
         Table figures =
@@ -100,7 +101,7 @@ final class Writes {
      * Warms up one side. In a fresh JVM, a write may take longer than its timeout; such refusals are reported and do
      * not end the run.
      */
-    private void warmUp(Side side, int writers) throws IOException {
+    private void warmUp(Contender side, int writers) throws IOException {
         long until = System.nanoTime() + Duration.ofSeconds(settings.warmUp()).toNanos();
         while (System.nanoTime() < until) {
             Duration left = Duration.ofNanos(until - System.nanoTime());
@@ -119,7 +120,7 @@ final class Writes {
         }
     }
 
-    private static void add(Table table, int writers, Side side, List<WriteWindow> windows) {
+    private static void add(Table table, int writers, Contender side, List<WriteWindow> windows) {
         Histogram latency = new Histogram(3);
         windows.forEach(window -> latency.add(window.latency()));
         table.row(
@@ -146,7 +147,8 @@ final class Writes {
                 counted);
     }
 
-    private static void compare(Table table, int writers, Side side, List<WriteWindow> ours, List<WriteWindow> theirs) {
+    private static void compare(
+            Table table, int writers, Contender side, List<WriteWindow> ours, List<WriteWindow> theirs) {
         Spread rates = Spread.ofRatios(ours, theirs, WriteWindow::perSecond);
         table.row(
                 writers,

@@ -4,7 +4,7 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Flags.Default;
-import io.rollcall.benchmarks.Machine;
+import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.StartScript;
@@ -45,7 +45,7 @@ public final class DnsCommand {
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
         DnsSettings settings = Flags.read(DnsSettings.class, List.of(arguments), Map.of());
-        String machine = Machine.describe();
+        String machine = Hardware.describe();
         System.out.println(machine);
         SampleZone zone = new SampleZone(settings.applications(), settings.instances());
         Path folder = Files.createTempDirectory("rollcall-benchmark-");

@@ -47,8 +47,8 @@ final class Comparison implements AutoCloseable {
             Figures.say("| requests | connections | Rollcall/s | bare/s | ratio, median (range) |"
                     + " Rollcall CPU µs | bare CPU µs | ratio of CPU, median |");
             Figures.say("|---|---|---|---|---|---|---|---|");
-            compare("renewals", Request.renewals(settings.fleet()));
-            compare("cached full reads", Request.full());
+            compare("renewals", LoadRequest.renewals(settings.fleet()));
+            compare("cached full reads", LoadRequest.full());
         } finally {
             Files.delete(answer);
         }
@@ -69,8 +69,8 @@ final class Comparison implements AutoCloseable {
                     settings.fleet().size(), settings.connections(), conditions());
             Figures.say("| requests | way | requests/s | CPU µs a request |");
             Figures.say("|---|---|---|---|");
-            list("renewals", Request.renewals(settings.fleet()));
-            list("registrations", Request.changes(settings.fleet()));
+            list("renewals", LoadRequest.renewals(settings.fleet()));
+            list("registrations", LoadRequest.changes(settings.fleet()));
         } finally {
             Files.delete(nothing);
         }
@@ -89,12 +89,12 @@ final class Comparison implements AutoCloseable {
         rollcall("without", settings.jvm());
         // Anonymous callers are admitted, so that the instances can be registered as at the other node.
         rollcall("with", settings.jvm(), "--access.file", file.toString(), "--access.anonymous", "all");
-        Request[] renewals = Request.renewals(settings.fleet());
+        LoadRequest[] renewals = LoadRequest.renewals(settings.fleet());
         String credentials =
                 Base64.getEncoder().encodeToString(("clients:" + secret).getBytes(StandardCharsets.US_ASCII));
-        Request[] known = Stream.of(renewals)
+        LoadRequest[] known = Stream.of(renewals)
                 .map(renewal -> renewal.withHeader("Authorization: Basic " + credentials))
-                .toArray(Request[]::new);
+                .toArray(LoadRequest[]::new);
         List<List<Pressure.Cost>> costs = measure(
                 List.of(new Way(servers.get(0), Load.inTurns(renewals)), new Way(servers.get(1), Load.inTurns(known))));
         Figures.say(
@@ -108,7 +108,7 @@ final class Comparison implements AutoCloseable {
 
     /** Compares two builds with the same kind of requests, to see what a change costs. */
     void ofBuilds() throws IOException, InterruptedException {
-        Request[] requests = Request.ofKind(settings.requests(), settings.fleet());
+        LoadRequest[] requests = LoadRequest.ofKind(settings.requests(), settings.fleet());
         rollcall("before", settings.before(), settings.jvm(), LoadCommand.SHORT_DELTAS);
         rollcall("now", settings.server(), settings.jvm(), LoadCommand.SHORT_DELTAS);
         List<List<Pressure.Cost>> costs = measure(requests);
@@ -147,7 +147,7 @@ final class Comparison implements AutoCloseable {
     private byte[] rollcall(String name, Path jar, List<String> flags, String... more) throws IOException {
         Server server = Server.rollcall(jar, flags, more);
         servers.add(new Server(name, server.port(), server.process()));
-        Load.send(server.port(), settings.connections(), Request.registrations(settings.fleet()));
+        Load.send(server.port(), settings.connections(), LoadRequest.registrations(settings.fleet()));
         return server.awaitShown(settings.fleet().size());
     }
 
@@ -160,10 +160,10 @@ final class Comparison implements AutoCloseable {
     }
 
     /** A server with its requests, which continue in the next window where they stopped. */
-    private record Way(Server server, Supplier<Request> requests) {}
+    private record Way(Server server, Supplier<LoadRequest> requests) {}
 
     /** Sends the same requests to each server. */
-    private List<List<Pressure.Cost>> measure(Request... requests) throws IOException, InterruptedException {
+    private List<List<Pressure.Cost>> measure(LoadRequest... requests) throws IOException, InterruptedException {
         return measure(servers.stream()
                 .map(server -> new Way(server, Load.inTurns(requests)))
                 .toList());
@@ -186,7 +186,7 @@ final class Comparison implements AutoCloseable {
                 .toList();
     }
 
-    private void compare(String what, Request... requests) throws IOException, InterruptedException {
+    private void compare(String what, LoadRequest... requests) throws IOException, InterruptedException {
         List<List<Pressure.Cost>> costs = measure(requests);
         List<Pressure.Cost> ours = costs.get(0);
         List<Pressure.Cost> bare = costs.get(1);
@@ -205,7 +205,7 @@ final class Comparison implements AutoCloseable {
                 Spread.ofRatios(ours, bare, Pressure.Cost::cpuMicros).median());
     }
 
-    private void list(String what, Request... requests) throws IOException, InterruptedException {
+    private void list(String what, LoadRequest... requests) throws IOException, InterruptedException {
         List<List<Pressure.Cost>> costs = measure(requests);
         for (int i = 0; i < servers.size(); i++) {
             Figures.say(

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class Exchange permits HttpExchange, GrpcExchange {
     final SocketChannel channel;
     private @Nullable SelectionKey key;
-    Request request = Request.NONE;
+    LoadRequest request = LoadRequest.NONE;
     long bodyLength;
     private long intendedNanos;
 
@@ -41,7 +41,7 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
      *
      * @param due when the request was due; latency counts from then
      */
-    void begin(Request next, long due) throws IOException {
+    void begin(LoadRequest next, long due) throws IOException {
         request = next;
         intendedNanos = due;
         bodyLength = 0;

@@ -30,7 +30,7 @@ public final class Load implements AutoCloseable {
     private final List<SenderConnection> senders = new ArrayList<>();
 
     private final List<SenderConnection> connections = new ArrayList<>();
-    private final Supplier<Request> requests;
+    private final Supplier<LoadRequest> requests;
     private Duration timeout = Duration.ofSeconds(20);
     private long lastNanos;
 
@@ -65,7 +65,7 @@ public final class Load implements AutoCloseable {
     }
 
     /** Sends to one server over HTTP. */
-    public Load(int port, int connectionCount, Supplier<Request> requests) throws IOException {
+    public Load(int port, int connectionCount, Supplier<LoadRequest> requests) throws IOException {
         this(List.of(port), connectionCount, Protocol.HTTP, requests);
     }
 
@@ -74,7 +74,7 @@ public final class Load implements AutoCloseable {
      *
      * @param requests creates each request just before it is sent
      */
-    public Load(List<Integer> ports, int senderCount, Protocol protocol, Supplier<Request> requests)
+    public Load(List<Integer> ports, int senderCount, Protocol protocol, Supplier<LoadRequest> requests)
             throws IOException {
         this.requests = requests;
         for (int i = 0; i < senderCount; i++) {
@@ -99,14 +99,14 @@ public final class Load implements AutoCloseable {
     }
 
     /** Sends each request once, in a closed loop. */
-    public static void send(int port, int connectionCount, Request... requests) throws IOException {
+    public static void send(int port, int connectionCount, LoadRequest... requests) throws IOException {
         try (Load load = new Load(port, connectionCount, inTurns(requests))) {
             load.some(requests.length);
         }
     }
 
     /** Supplies these requests in order, repeatedly. Thread-safe. */
-    public static Supplier<Request> inTurns(Request... requests) {
+    public static Supplier<LoadRequest> inTurns(LoadRequest... requests) {
         AtomicInteger next = new AtomicInteger();
         return () -> requests[next.getAndUpdate(i -> i + 1 == requests.length ? 0 : i + 1)];
     }

@@ -3,29 +3,27 @@ package io.rollcall.benchmarks.load;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Fleet;
-import io.rollcall.benchmarks.Machine;
+import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Server;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Measures one kind of load, or compares Rollcall with a bare server. */
 public final class LoadCommand {
     /** A short retention: otherwise each delta would contain all the registrations that were just made. */
     static final String[] SHORT_DELTAS = {"--delta.retention", "2s"};
 
+    private static final String[] MODES = {
+        "renew", "register", "full", "full-changing", "delta", "compare", "ways", "credentials", "builds"
+    };
+
     private LoadCommand() {}
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length == 0) {
-            throw new IllegalArgumentException(
-                    "load needs one of: renew, register, full, delta, compare, ways, credentials or builds");
-        }
-        LoadSettings settings =
-                Flags.read(LoadSettings.class, List.of(arguments).subList(1, arguments.length), Map.of());
-        System.out.println(Machine.describe());
+        LoadSettings settings = Flags.readAfterMode(LoadSettings.class, arguments, MODES);
+        System.out.println(Hardware.describe());
         if (List.of("compare", "ways", "credentials", "builds").contains(arguments[0])) {
             try (Comparison comparison = new Comparison(settings)) {
                 switch (arguments[0]) {
@@ -47,8 +45,8 @@ public final class LoadCommand {
 
     private static void one(String what, LoadSettings settings, int port) throws IOException {
         Fleet fleet = settings.fleet();
-        Load.send(port, settings.connections(), Request.registrations(fleet));
-        Request[] requests = Request.ofKind(what, fleet);
+        Load.send(port, settings.connections(), LoadRequest.registrations(fleet));
+        LoadRequest[] requests = LoadRequest.ofKind(what, fleet);
         try (Load load = new Load(port, settings.connections(), Load.inTurns(requests))) {
             Duration time = Duration.ofSeconds(settings.seconds());
             Load.Result warm = load.throughput(time);

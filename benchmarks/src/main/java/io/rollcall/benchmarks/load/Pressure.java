@@ -23,7 +23,7 @@ public final class Pressure {
     }
 
     /** Runs a closed loop. */
-    public static Cost closed(Server server, int connections, Supplier<Request> requests, Duration time)
+    public static Cost closed(Server server, int connections, Supplier<LoadRequest> requests, Duration time)
             throws IOException {
         try (Load load = new Load(server.port(), connections, requests)) {
             long before = server.cpuMillis();
@@ -34,7 +34,11 @@ public final class Pressure {
 
     /** Same as {@link #closed}, while another connection makes ten changes a second. Their cost is included. */
     public static Cost whileChanging(
-            Server server, int connections, Supplier<Request> requests, Supplier<Request> changes, Duration time)
+            Server server,
+            int connections,
+            Supplier<LoadRequest> requests,
+            Supplier<LoadRequest> changes,
+            Duration time)
             throws IOException, InterruptedException {
         Callable<Cost> load = () -> closed(server, connections, requests, time);
         Callable<Cost> changing = () -> {
@@ -46,7 +50,8 @@ public final class Pressure {
 
     /** Sends requests at a fixed rate. */
     public static Load.Result atRate(
-            Server server, int connections, Supplier<Request> requests, double rate, Duration time) throws IOException {
+            Server server, int connections, Supplier<LoadRequest> requests, double rate, Duration time)
+            throws IOException {
         try (Load load = new Load(server.port(), connections, requests)) {
             return load.atRate(rate, time);
         }

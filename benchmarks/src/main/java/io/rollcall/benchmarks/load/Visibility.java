@@ -58,7 +58,7 @@ public final class Visibility {
         long started = System.nanoTime() + 100_000_000;
         Callable<Boolean> task = () -> visibility.writeAndFollow(started, instances);
         ParallelTasks.run(Collections.nCopies(THREADS, task));
-        Load.send(writeAt.port(), 4, instances.stream().map(Request::cancel).toArray(Request[]::new));
+        Load.send(writeAt.port(), 4, instances.stream().map(LoadRequest::cancel).toArray(LoadRequest[]::new));
         return visibility;
     }
 
@@ -67,7 +67,7 @@ public final class Visibility {
                 HttpConnection reading = readAt.connect()) {
             for (int i = next.getAndIncrement(); i < instances.size(); i = next.getAndIncrement()) {
                 long due = started + (long) (i * 1e9 / RATE);
-                Request write = Request.register(instances.get(i));
+                LoadRequest write = LoadRequest.register(instances.get(i));
                 Pace.until(due);
                 long sent = System.nanoTime();
                 writing.ask(write.bytes()).expect(write.expected(), "a write");
@@ -81,7 +81,7 @@ public final class Visibility {
     }
 
     private void follow(HttpConnection reading, Instance instance, long sent) throws IOException {
-        byte[] look = HttpConnection.get(Request.path(instance));
+        byte[] look = HttpConnection.get(LoadRequest.path(instance));
         while (true) {
 
             HttpAnswer answer = reading.ask(look);

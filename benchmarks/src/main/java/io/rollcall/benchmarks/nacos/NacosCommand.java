@@ -4,7 +4,7 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Flags.Default;
-import io.rollcall.benchmarks.Machine;
+import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.ProcessUsage;
 import io.rollcall.benchmarks.Server;
@@ -70,7 +70,7 @@ public record NacosCommand(NacosSettings settings) {
                     "--pid must be the process id of the Nacos server at " + settings.address());
         }
         URI nacos = URI.create("http://" + settings.address());
-        String machine = Machine.describe();
+        String machine = Hardware.describe();
         System.out.println(machine);
         int port = Ports.freePair(1_000);
         Path folder = Files.createTempDirectory("rollcall-benchmark-");

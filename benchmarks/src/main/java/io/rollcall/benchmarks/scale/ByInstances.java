@@ -7,8 +7,8 @@ import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
-import io.rollcall.benchmarks.load.Request;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import java.io.IOException;
@@ -72,8 +72,8 @@ final class ByInstances {
             }
             SplittableRandom random = new SplittableRandom(count);
             List<Pressure.Cost> renew =
-                    rounds(settings, server, () -> Request.renew(instance(fleet, random.nextInt(count))));
-            List<Pressure.Cost> read = rounds(settings, server, Request::full);
+                    rounds(settings, server, () -> LoadRequest.renew(instance(fleet, random.nextInt(count))));
+            List<Pressure.Cost> read = rounds(settings, server, LoadRequest::full);
             table.row(
                     count,
                     filling,
@@ -93,18 +93,18 @@ final class ByInstances {
 
     private static void fill(Server server, Fleet fleet, int from, int to) throws IOException {
         AtomicInteger next = new AtomicInteger(from);
-        try (Load load =
-                new Load(server.port(), CONNECTIONS, () -> Request.register(instance(fleet, next.getAndIncrement())))) {
+        try (Load load = new Load(
+                server.port(), CONNECTIONS, () -> LoadRequest.register(instance(fleet, next.getAndIncrement())))) {
             load.some(to - from);
         }
     }
 
     private static void ask(Server server) throws IOException {
-        Load.send(server.port(), 1, Request.full(), Request.delta());
+        Load.send(server.port(), 1, LoadRequest.full(), LoadRequest.delta());
     }
 
     /** Returns the windows of all rounds, after one that does not count. */
-    private static List<Pressure.Cost> rounds(ScaleSettings settings, Server server, Supplier<Request> requests)
+    private static List<Pressure.Cost> rounds(ScaleSettings settings, Server server, Supplier<LoadRequest> requests)
             throws IOException {
         List<Pressure.Cost> costs = new ArrayList<>();
         for (int round = 0; round <= settings.rounds(); round++) {
@@ -114,18 +114,18 @@ final class ByInstances {
     }
 
     private static double bytes(Server server) throws IOException {
-        try (Load load = new Load(server.port(), 1, Request::full)) {
+        try (Load load = new Load(server.port(), 1, LoadRequest::full)) {
             return load.once().bytes();
         }
     }
 
     /** Time of a change and the full read after it, which renders the changed part. */
     private static double afterChange(ScaleSettings settings, Server server, Fleet fleet) throws IOException {
-        Supplier<Request> changes = Request.endlessChanges(fleet);
+        Supplier<LoadRequest> changes = LoadRequest.endlessChanges(fleet);
         List<Double> millis = new ArrayList<>();
         for (int round = 0; round < 4 * settings.rounds(); round++) {
             long started = System.nanoTime();
-            Load.send(server.port(), 1, changes.get(), Request.full());
+            Load.send(server.port(), 1, changes.get(), LoadRequest.full());
             millis.add((System.nanoTime() - started) / 1e6);
         }
         return Spread.of(millis).median();

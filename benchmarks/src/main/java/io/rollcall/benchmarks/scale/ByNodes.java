@@ -1,16 +1,16 @@
 package io.rollcall.benchmarks.scale;
 
-import io.rollcall.benchmarks.Cluster;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Fleet;
+import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.load.Load;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
-import io.rollcall.benchmarks.load.Request;
 import io.rollcall.benchmarks.load.Visibility;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,15 +77,15 @@ final class ByNodes {
 
     private static void one(ScaleSettings settings, Table table, Table byRates, List<String> names)
             throws IOException, InterruptedException {
-        try (Cluster cluster = new Cluster(
-                        settings.server(), List.of("-Xmx256m"), names, Cluster.Links.COUNTED, name -> List.of())
+        try (NodeGroup cluster = new NodeGroup(
+                        settings.server(), List.of("-Xmx256m"), names, NodeGroup.Links.COUNTED, name -> List.of())
                 .start(names)) {
             Server first = cluster.nodes().get(0);
             Server last = cluster.nodes().get(names.size() - 1);
-            Load.send(first.port(), 4, Request.registrations(FLEET));
+            Load.send(first.port(), 4, LoadRequest.registrations(FLEET));
             cluster.awaitShown(FLEET.size());
-            Supplier<Request> renewals = Load.inTurns(Request.renewals(FLEET));
-            Supplier<Request> changes = Request.endlessChanges(FLEET);
+            Supplier<LoadRequest> renewals = Load.inTurns(LoadRequest.renewals(FLEET));
+            Supplier<LoadRequest> changes = LoadRequest.endlessChanges(FLEET);
             List<Round> rounds = new ArrayList<>();
             for (int round = -WARM_UPS; round < settings.rounds(); round++) {
                 Spent rest = spent(settings, cluster, renewals, 0);
@@ -127,13 +127,13 @@ final class ByNodes {
     }
 
     private static Spent each(
-            ScaleSettings settings, Cluster cluster, Spent rest, Supplier<Request> requests, double rate)
+            ScaleSettings settings, NodeGroup cluster, Spent rest, Supplier<LoadRequest> requests, double rate)
             throws IOException {
         return spent(settings, cluster, requests, rate).each(rest, rate * settings.seconds());
     }
 
     /** Sends requests to the first node for one window, or none if the rate is 0. */
-    private static Spent spent(ScaleSettings settings, Cluster cluster, Supplier<Request> requests, double rate)
+    private static Spent spent(ScaleSettings settings, NodeGroup cluster, Supplier<LoadRequest> requests, double rate)
             throws IOException {
         long bytes = cluster.carried();
         long cpu = Server.cpuMillis(cluster.nodes());

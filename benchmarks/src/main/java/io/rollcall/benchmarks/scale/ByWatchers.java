@@ -7,7 +7,7 @@ import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class ByWatchers {
                         "--limits.watchers",
                         "100000");
                 Crowd crowd = new Crowd()) {
-            Load.send(server.port(), 4, Request.registrations(FLEET));
+            Load.send(server.port(), 4, LoadRequest.registrations(FLEET));
             long without = server.usage().settledHeap();
             crowd.join(server.port(), count);
             long with = server.usage().settledHeap();

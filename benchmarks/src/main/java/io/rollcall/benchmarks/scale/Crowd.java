@@ -1,6 +1,6 @@
 package io.rollcall.benchmarks.scale;
 
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class Crowd implements AutoCloseable {
     public long[] change(int port, Instance instance, String mark) throws IOException {
         expect("\"" + mark + "\"");
         long sent = System.nanoTime();
-        HttpConnection.exchange(port, HttpConnection.put(Request.path(instance) + "/metadata?mark=" + mark))
+        HttpConnection.exchange(port, HttpConnection.put(LoadRequest.path(instance) + "/metadata?mark=" + mark))
                 .expect(200, "a change");
         return Arrays.stream(await()).map(received -> received - sent).toArray();
     }

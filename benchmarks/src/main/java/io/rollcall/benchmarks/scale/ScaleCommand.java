@@ -1,7 +1,7 @@
 package io.rollcall.benchmarks.scale;
 
 import io.rollcall.benchmarks.Flags;
-import io.rollcall.benchmarks.Machine;
+import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
@@ -19,7 +19,7 @@ public final class ScaleCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         ScaleSettings settings = Flags.read(ScaleSettings.class, List.of(arguments), Map.of());
         TimeLimit.set(LONGEST);
-        String machine = Machine.describe();
+        String machine = Hardware.describe();
         System.out.println(machine);
         TableReport report = new TableReport("scale " + String.join(" ", arguments), machine);
         Files.createDirectories(settings.out());

@@ -17,9 +17,9 @@ import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.Network;
 import io.rollcall.replication.sim.NodeLife;
+import io.rollcall.replication.sim.RequestObserver;
 import io.rollcall.replication.sim.SimSettings;
 import io.rollcall.replication.sim.Trace;
-import io.rollcall.replication.sim.Wiretap;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class Simulated {
     private Simulated(int nodes) {
         Chance random = new Chance(nodes);
         network = new Network(kernel, random.fork(), Trace.off());
-        network.tap(new Wiretap() {
+        network.tap(new RequestObserver() {
             @Override
             public void sent(NodeLife sender, Machine to, PeerRequest.Kind kind, byte[] request) {
                 messages++;

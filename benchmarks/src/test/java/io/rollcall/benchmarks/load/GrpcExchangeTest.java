@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs against a minimal HTTP/2 server. */
 class GrpcExchangeTest {
-    private static final Request PUT =
-            Request.call("put", "/a.Store/Put", "key".getBytes(StandardCharsets.UTF_8), new byte[300]);
+    private static final LoadRequest PUT =
+            LoadRequest.call("put", "/a.Store/Put", "key".getBytes(StandardCharsets.UTF_8), new byte[300]);
 
     private final BlockingQueue<Frame> seen = new LinkedBlockingQueue<>();
 

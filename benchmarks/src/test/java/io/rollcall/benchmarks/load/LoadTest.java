@@ -35,8 +35,8 @@ class LoadTest {
         servers.forEach(JdkServer::close);
     }
 
-    private static Request get(String name, boolean counted) {
-        return new Request(name, HttpConnection.get("/"), 200, counted);
+    private static LoadRequest get(String name, boolean counted) {
+        return new LoadRequest(name, HttpConnection.get("/"), 200, counted);
     }
 
     @Test
@@ -57,7 +57,7 @@ class LoadTest {
     @Test
     void latencies_are_recorded_by_name_for_requests_that_count() throws IOException {
         AtomicInteger turn = new AtomicInteger();
-        List<Request> requests = List.of(get("read", true), get("change", false), get("delta", true));
+        List<LoadRequest> requests = List.of(get("read", true), get("change", false), get("delta", true));
         int port = server(200, new AtomicInteger());
 
         Load.Result result;

@@ -3,7 +3,7 @@ package io.rollcall.raft.processes;
 import io.rollcall.raft.history.Operation;
 import io.rollcall.raft.history.Operation.Kind;
 import io.rollcall.raft.history.Operation.Outcome;
-import io.rollcall.raft.processes.Recording.Entry;
+import io.rollcall.raft.processes.HistoryLog.Entry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class HistoryClient implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Processes processes;
-    private final Recording recording;
+    private final HistoryLog recording;
     private final Semaphore permits;
     private final int number;
     private final String member;
@@ -36,7 +36,7 @@ final class HistoryClient implements Runnable {
     private volatile boolean over;
 
     HistoryClient(
-            Processes processes, Recording recording, Semaphore permits, int number, List<String> keys, long seed) {
+            Processes processes, HistoryLog recording, Semaphore permits, int number, List<String> keys, long seed) {
         this.processes = processes;
         this.recording = recording;
         this.permits = permits;

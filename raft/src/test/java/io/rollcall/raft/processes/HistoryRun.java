@@ -34,7 +34,7 @@ final class HistoryRun {
     private final long seed;
     private final List<Fault> leaderFaults;
     private final Random random;
-    private final Recording recording = new Recording();
+    private final HistoryLog recording = new HistoryLog();
     private final Semaphore permits = new Semaphore(0);
     private final List<String> keys;
     private final List<HistoryClient> clients;
@@ -60,7 +60,7 @@ final class HistoryRun {
      * @param faults the injected faults in order
      * @param unexplained keys whose history is not linearizable
      */
-    record Result(long seed, List<Fault> faults, Recording recording, List<String> unexplained) {
+    record Result(long seed, List<Fault> faults, HistoryLog recording, List<String> unexplained) {
         @Override
         public String toString() {
             return "history " + seed + ": " + faults + ", " + recording.size() + " operations, " + recording.unknown()

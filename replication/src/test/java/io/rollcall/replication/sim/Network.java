@@ -22,7 +22,7 @@ public final class Network implements Cluster.Wires {
     private final Set<Link> cuts = new HashSet<>();
     private final Set<Link> lastingCuts = new HashSet<>();
     private Weather weather = Weather.FAIR;
-    private Wiretap wiretap = new Wiretap() {};
+    private RequestObserver wiretap = new RequestObserver() {};
     private boolean narrow;
 
     /** One direction between two machines. */
@@ -51,7 +51,7 @@ public final class Network implements Cluster.Wires {
         weather = newWeather;
     }
 
-    public void tap(Wiretap newWiretap) {
+    public void tap(RequestObserver newWiretap) {
         wiretap = newWiretap;
     }
 
@@ -161,7 +161,7 @@ public final class Network implements Cluster.Wires {
             } else {
                 try {
                     byte[] answer = receiver.answer(kind, request);
-                    trace.line(() -> "handled  " + this + " -> " + Messages.answer(kind, answer));
+                    trace.line(() -> "handled  " + this + " -> " + MessageText.answer(kind, answer));
                     reply(new PeerReply.Answered(answer));
                 } catch (MalformedMessageException bad) {
                     throw new AssertionError(this + " was not understood", bad);
@@ -193,7 +193,7 @@ public final class Network implements Cluster.Wires {
 
         @Override
         public String toString() {
-            return sender + " -> " + to + " " + Messages.request(kind, request);
+            return sender + " -> " + to + " " + MessageText.request(kind, request);
         }
     }
 }

@@ -127,8 +127,7 @@ class ContractIT {
                     "eureka.instance.lease-renewal-interval-in-seconds=1",
                     "spring.cloud.bootstrap.enabled=" + how.equals("bootstrap")));
             if (!Difference.STARTER) {
-                // A refresh sets the Netflix client DOWN and then UP, and its replicator thread can write the DOWN
-                // back.
+                // A refresh sets the Netflix client DOWN and then UP, and its replicator thread can restore the DOWN.
                 // Without that thread, the client registers when its heartbeat gets a 404.
                 settings.add("eureka.client.on-demand-update-status-change=false");
                 settings.add("eureka.client.initial-instance-info-replication-interval-seconds=3600");

@@ -1,15 +1,15 @@
 package io.rollcall.client.internal.directory;
 
-import static io.rollcall.client.InstanceFixtures.added;
-import static io.rollcall.client.InstanceFixtures.answer;
-import static io.rollcall.client.InstanceFixtures.full;
-import static io.rollcall.client.InstanceFixtures.hash;
+import static io.rollcall.client.ClientFixtures.added;
+import static io.rollcall.client.ClientFixtures.answer;
+import static io.rollcall.client.ClientFixtures.full;
+import static io.rollcall.client.ClientFixtures.hash;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.ClientFixtures;
 import io.rollcall.client.ClientRig;
 import io.rollcall.client.Directory;
-import io.rollcall.client.InstanceFixtures;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.Subscription;
@@ -49,7 +49,7 @@ class ListenersTest {
     void changes_of_other_applications_do_not_call_a_listener() {
         ClientRig rig = ClientRig.listing(ONE, STOCK);
         rig.client.listen("ORDERS", received::add);
-        next(rig, answer(hash(ONE), InstanceFixtures.deleted(STOCK)));
+        next(rig, answer(hash(ONE), ClientFixtures.deleted(STOCK)));
         assertThat(received).hasSize(1);
     }
 
@@ -102,12 +102,12 @@ class ListenersTest {
     @Test
     void a_slow_listener_gets_one_call_for_many_changes() {
         List<Runnable> waiting = new ArrayList<>();
-        Directory[] known = {InstanceFixtures.directory(full(ONE))};
+        Directory[] known = {ClientFixtures.directory(full(ONE))};
         Listeners listeners = new Listeners(waiting::add, () -> known[0], new EventCounter());
         Subscription unused = listeners.add("ORDERS", received::add);
         for (int i = 0; i < 1_000; i++) {
             Directory before = known[0];
-            known[0] = InstanceFixtures.directory(full(ONE, up("ORDERS", "n-" + i)));
+            known[0] = ClientFixtures.directory(full(ONE, up("ORDERS", "n-" + i)));
             listeners.changed(before, known[0]);
         }
         assertThat(waiting).hasSize(1);

@@ -11,8 +11,8 @@ import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.putRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
-import static io.rollcall.client.InstanceFixtures.full;
-import static io.rollcall.client.InstanceFixtures.json;
+import static io.rollcall.client.ClientFixtures.full;
+import static io.rollcall.client.ClientFixtures.json;
 import static io.rollcall.testkit.Eventually.PATIENCE;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,10 +22,10 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.ClientEnvironment;
+import io.rollcall.client.ClientFixtures;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
 import io.rollcall.client.HttpRig;
-import io.rollcall.client.InstanceFixtures;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
@@ -178,7 +178,7 @@ class HttpTransportTest {
             answers(packed(recorded.readAllBytes()));
         }
         RegistryReply.Listed listed = (RegistryReply.Listed) send(FETCH);
-        Directory directory = InstanceFixtures.directory(listed.applications());
+        Directory directory = ClientFixtures.directory(listed.applications());
         assertThat(directory.size()).isPositive();
         assertThat(directory.appsHashCode()).isEqualTo(listed.applications().appsHashCode());
     }

@@ -6,7 +6,7 @@ import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
-import io.rollcall.replication.sim.Messages;
+import io.rollcall.replication.sim.MessageText;
 import io.rollcall.replication.sim.Network;
 import io.rollcall.replication.sim.NodeLife;
 import io.rollcall.replication.wire.MalformedMessageException;
@@ -183,7 +183,7 @@ final class HandNetwork implements Cluster.Wires {
         /** Whether the request contains an instance. */
         boolean names(String id) {
             return Pattern.compile("/" + Pattern.quote(id) + "\\b")
-                    .matcher(Messages.request(kind, request))
+                    .matcher(MessageText.request(kind, request))
                     .find();
         }
 
@@ -231,7 +231,7 @@ final class HandNetwork implements Cluster.Wires {
 
         @Override
         public String toString() {
-            return sender + " -> " + to + " " + Messages.request(kind, request);
+            return sender + " -> " + to + " " + MessageText.request(kind, request);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.NodeLife;
-import io.rollcall.replication.sim.Wiretap;
+import io.rollcall.replication.sim.RequestObserver;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.OutboxItem;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Checks the requests between nodes: each change is sent once to each peer, only by its writer, and a node has one pull
  * at a time, whose requests ask one peer for different parts.
  */
-public final class TrafficRules implements Wiretap {
+public final class TrafficRules implements RequestObserver {
     /** The longest first sync, including a pause. */
     private static final Duration FIRST_SYNC = Duration.ofSeconds(100);
 

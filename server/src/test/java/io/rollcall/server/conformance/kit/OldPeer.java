@@ -42,7 +42,7 @@ final class OldPeer implements AutoCloseable {
 
     private final int port;
     private final @Nullable VirtualTime time;
-    private final List<Batch> batches = new CopyOnWriteArrayList<>();
+    private final List<ReceivedBatch> batches = new CopyOnWriteArrayList<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Map<String, ItemAnswer> nextAnswers = new ConcurrentHashMap<>();
 
@@ -149,7 +149,7 @@ final class OldPeer implements AutoCloseable {
 
     // ---- received batches --------------------------------------------------------------------------
 
-    List<Batch> batches() {
+    List<ReceivedBatch> batches() {
         return batches;
     }
 
@@ -250,7 +250,7 @@ final class OldPeer implements AutoCloseable {
             if (!event.getRequest().getUrl().contains("peerreplication/batch")) {
                 return event.getResponseDefinition();
             }
-            Batch batch = Batch.of(event.getRequest());
+            ReceivedBatch batch = ReceivedBatch.of(event.getRequest());
             boolean staysSilent = isSilent;
             ResponseDefinition answer;
             synchronized (held) {
@@ -265,7 +265,7 @@ final class OldPeer implements AutoCloseable {
             return answer;
         }
 
-        private ResponseDefinition results(Batch batch) {
+        private ResponseDefinition results(ReceivedBatch batch) {
             ObjectNode body = JsonNodeFactory.instance.objectNode();
             ArrayNode results = body.putArray("responseList");
             for (Item item : batch.items()) {

@@ -21,7 +21,7 @@ class SentBatchesTest extends KitFixture {
     void a_batch_is_posted_as_plain_json() {
         registeredOnBothSides(shop);
 
-        Batch batch = peer.batches().get(0);
+        ReceivedBatch batch = peer.batches().get(0);
         assertThat(batch.path()).isEqualTo("/eureka/peerreplication/batch/");
         assertThat(batch.header("Content-Type")).startsWith("application/json");
         assertThat(batch.header("Content-Encoding")).isEmpty();
@@ -32,7 +32,7 @@ class SentBatchesTest extends KitFixture {
     void a_batch_says_that_a_server_sends_it() {
         registeredOnBothSides(shop);
 
-        Batch batch = peer.batches().get(0);
+        ReceivedBatch batch = peer.batches().get(0);
         assertThat(batch.header("DiscoveryIdentity-Name")).isEqualTo("DefaultServer");
         assertThat(batch.header("DiscoveryIdentity-Version")).isEqualTo("1.0");
         assertThat(batch.header("DiscoveryIdentity-Id")).isNotEmpty();

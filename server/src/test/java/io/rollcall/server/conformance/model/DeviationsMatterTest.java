@@ -50,7 +50,7 @@ class DeviationsMatterTest {
         List<Object> trace = new ArrayList<>();
         for (int i = 1; i <= OPERATIONS; i++) {
             long now = 1_800_000_000_000L + i;
-            Expected expected = model.apply(generator.next(), now);
+            Prediction expected = model.apply(generator.next(), now);
             trace.add(expected.statuses());
             expected.items().forEach(item -> trace.add(item.statuses() + " " + item.entity()));
             for (ModelInstance instance : model.views().all()) {

@@ -1,6 +1,6 @@
 package io.rollcall.server.conformance.model;
 
-import io.rollcall.server.conformance.model.Operation.Way;
+import io.rollcall.server.conformance.model.RandomWrite.Way;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,14 +45,14 @@ final class OperationGenerator {
         this.vipTag = vipTag;
     }
 
-    Operation next() {
+    RandomWrite next() {
         made++;
         if (random.nextInt(100) < 15) {
-            List<Operation> items = new ArrayList<>();
+            List<RandomWrite> items = new ArrayList<>();
             for (int i = random.nextInt(4); i >= 0; i--) {
                 items.add(single(Way.BATCH));
             }
-            return new Operation.Batch(items);
+            return new RandomWrite.Batch(items);
         }
         return single(random.nextInt(100) < 25 ? Way.REPLICATED : Way.CLIENT);
     }
@@ -65,7 +65,7 @@ final class OperationGenerator {
         return "sa" + vipTag;
     }
 
-    private Operation single(Way way) {
+    private RandomWrite single(Way way) {
         String app = pick(APPS);
         String path = way != Way.BATCH && chance(10) ? app.toLowerCase(Locale.ROOT) : app;
         String id = pick(IDS);
@@ -75,17 +75,17 @@ final class OperationGenerator {
         } else if (kind < 64) {
             return heartbeat(path, id, way);
         } else if (kind < 74) {
-            return new Operation.Cancel(path, id, way);
+            return new RandomWrite.Cancel(path, id, way);
         } else if (kind < 84) {
-            return new Operation.ChangeStatus(false, path, id, statusToSet(way), dirtyText(way), way);
+            return new RandomWrite.ChangeStatus(false, path, id, statusToSet(way), dirtyText(way), way);
         } else if (kind < 93 || way == Way.BATCH) {
-            return new Operation.ChangeStatus(
+            return new RandomWrite.ChangeStatus(
                     true, path, id, chance(25) ? null : statusToSet(way), dirtyText(way), way);
         }
-        return new Operation.PutMetadata(path, id, metadata(), way);
+        return new RandomWrite.PutMetadata(path, id, metadata(), way);
     }
 
-    private Operation register(String app, String path, String id, Way way) {
+    private RandomWrite register(String app, String path, String id, Way way) {
         boolean xml = way != Way.BATCH && chance(20);
         Draft.Fault fault = Draft.Fault.NONE;
         if (chance(15)) {
@@ -106,16 +106,16 @@ final class OperationGenerator {
                 xml ? xmlMetadata() : metadata(),
                 links(),
                 fault);
-        return new Operation.Register(path, draft, xml, way);
+        return new RandomWrite.Register(path, draft, xml, way);
     }
 
-    private Operation heartbeat(String path, String id, Way way) {
+    private RandomWrite heartbeat(String path, String id, Way way) {
         String override = chance(70) ? null : pick(STATUSES);
         if (way != Way.BATCH && chance(3)) {
             override = "SICK";
         }
         String dirty = chance(15) ? null : dirtyText(way);
-        return new Operation.Heartbeat(path, id, dirty, override, way);
+        return new RandomWrite.Heartbeat(path, id, dirty, override, way);
     }
 
     private @Nullable String statusToSet(Way way) {

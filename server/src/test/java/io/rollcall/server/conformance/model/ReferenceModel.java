@@ -53,33 +53,33 @@ final class ReferenceModel {
      *
      * @param assignedDirty the lastDirtyTimestamp that the server assigned to a registration without one
      */
-    Expected apply(Operation operation, long assignedDirty) {
-        if (operation instanceof Operation.Register register) {
+    Prediction apply(RandomWrite operation, long assignedDirty) {
+        if (operation instanceof RandomWrite.Register register) {
             return register(register, assignedDirty);
-        } else if (operation instanceof Operation.Heartbeat heartbeat) {
+        } else if (operation instanceof RandomWrite.Heartbeat heartbeat) {
             return heartbeat(heartbeat);
-        } else if (operation instanceof Operation.Cancel cancel) {
+        } else if (operation instanceof RandomWrite.Cancel cancel) {
             return cancel(cancel);
-        } else if (operation instanceof Operation.ChangeStatus change) {
+        } else if (operation instanceof RandomWrite.ChangeStatus change) {
             return change.removes() ? deleteStatus(change) : putStatus(change);
-        } else if (operation instanceof Operation.PutMetadata put) {
+        } else if (operation instanceof RandomWrite.PutMetadata put) {
             return putMetadata(put);
         }
-        List<Expected> items = new ArrayList<>();
-        ((Operation.Batch) operation).items().forEach(item -> items.add(apply(item, assignedDirty)));
+        List<Prediction> items = new ArrayList<>();
+        ((RandomWrite.Batch) operation).items().forEach(item -> items.add(apply(item, assignedDirty)));
         // The reference writes the reply at the end of the batch, from its live objects.
         items.replaceAll(this::withEntity);
-        return Expected.batch(items);
+        return Prediction.batch(items);
     }
 
-    private Expected withEntity(Expected item) {
+    private Prediction withEntity(Prediction item) {
         ModelInstance then = item.live();
         ModelInstance now = then == null ? null : find(then.app, then.id);
-        Expected ofReference = item.withEntityOfNow();
+        Prediction ofReference = item.withEntityOfNow();
         return now == then || !deviations.apply(ENTITY_OF_THE_END) ? ofReference : item.withEntityOf(now);
     }
 
-    private Expected register(Operation.Register operation, long assignedDirty) {
+    private Prediction register(RandomWrite.Register operation, long assignedDirty) {
         int status = validate(operation.draft());
         if (status == 204) {
             Long stated = operation.draft().sentDirty();
@@ -91,7 +91,7 @@ final class ReferenceModel {
             store(incoming, operation.way().replicated(), existing == null ? new TreeMap<>() : existing.content());
         }
         // In a batch, every registration is answered 200, even a rejected one.
-        return Expected.status(operation.way() == Operation.Way.BATCH ? 200 : status);
+        return Prediction.status(operation.way() == RandomWrite.Way.BATCH ? 200 : status);
     }
 
     private static boolean hasSmallLetters(Draft draft) {
@@ -151,7 +151,7 @@ final class ReferenceModel {
         return status.equals("UP") || status.equals("OUT_OF_SERVICE");
     }
 
-    private Expected heartbeat(Operation.Heartbeat operation) {
+    private Prediction heartbeat(RandomWrite.Heartbeat operation) {
         ModelInstance instance = find(operation.app(), operation.id());
         String override = operation.override();
         boolean badOverride = override != null && !ModelInstance.isStatus(override);
@@ -163,7 +163,7 @@ final class ReferenceModel {
             return unchanged(404, isBad(operation.dirty()));
         }
         if (isBad(operation.dirty()) && deviations.apply(BAD_QUERY_REFUSED)) {
-            return Expected.status(400);
+            return Prediction.status(400);
         }
         // The reference does not invalidate its cache or add to the delta for a status that changes here.
         instance.status = status;
@@ -171,31 +171,33 @@ final class ReferenceModel {
     }
 
     /** The answer to a write without an effect. The server may notice a bad query first. */
-    private Expected unchanged(int status, boolean badQuery) {
-        return badQuery && deviations.on(BAD_QUERY_REFUSED) ? Expected.status(status, 400) : Expected.status(status);
+    private Prediction unchanged(int status, boolean badQuery) {
+        return badQuery && deviations.on(BAD_QUERY_REFUSED)
+                ? Prediction.status(status, 400)
+                : Prediction.status(status);
     }
 
-    private Expected compareDirty(Operation.Heartbeat operation, ModelInstance instance, boolean badOverride) {
+    private Prediction compareDirty(RandomWrite.Heartbeat operation, ModelInstance instance, boolean badOverride) {
         String sent = operation.dirty();
         if (sent == null) {
-            return Expected.status(200);
+            return Prediction.status(200);
         }
         if (isBad(sent)) {
-            return Expected.status(500);
+            return Prediction.status(500);
         }
         long dirty = Long.parseLong(sent);
         boolean replicated = operation.way().replicated();
         String override = operation.override();
         if (dirty > instance.dirty) {
             if (replicated && badOverride) {
-                return Expected.status(deviations.apply(UNKNOWN_OVERRIDE_IGNORED) ? 404 : 500);
+                return Prediction.status(deviations.apply(UNKNOWN_OVERRIDE_IGNORED) ? 404 : 500);
             }
             if (replicated && override != null && !override.equals(UNKNOWN)) {
                 learn(instance, override);
             }
-            return Expected.status(404);
+            return Prediction.status(404);
         }
-        return dirty < instance.dirty && replicated ? Expected.conflict(instance) : Expected.status(200);
+        return dirty < instance.dirty && replicated ? Prediction.conflict(instance) : Prediction.status(200);
     }
 
     private void learn(ModelInstance instance, String override) {
@@ -211,7 +213,7 @@ final class ReferenceModel {
         }
     }
 
-    private Expected putStatus(Operation.ChangeStatus operation) {
+    private Prediction putStatus(RandomWrite.ChangeStatus operation) {
         ModelInstance instance = find(operation.app(), operation.id());
         String value = operation.value();
         boolean badDirty = isBad(operation.dirty());
@@ -221,14 +223,14 @@ final class ReferenceModel {
         }
         if (value == null || badValue) {
             // In a batch, the item is answered 500.
-            boolean refused = operation.way() != Operation.Way.BATCH && deviations.apply(BAD_QUERY_REFUSED);
-            return Expected.status(refused ? 400 : 500);
+            boolean refused = operation.way() != RandomWrite.Way.BATCH && deviations.apply(BAD_QUERY_REFUSED);
+            return Prediction.status(refused ? 400 : 500);
         }
         if (instance.status.equals(value)) {
             return unchanged(200, badDirty);
         }
         if (badDirty && deviations.apply(BAD_QUERY_REFUSED)) {
-            return Expected.status(400);
+            return Prediction.status(400);
         }
         overrides.put(overrideKey(instance.app, instance.id), value);
         if (isOutdated(operation.way(), operation.dirty(), instance) && deviations.apply(LATER_DOWN_STAYS)) {
@@ -238,25 +240,25 @@ final class ReferenceModel {
         return decide(instance, value, value, operation.dirty());
     }
 
-    private Expected deleteStatus(Operation.ChangeStatus operation) {
+    private Prediction deleteStatus(RandomWrite.ChangeStatus operation) {
         ModelInstance instance = find(operation.app(), operation.id());
         String value = operation.value();
         boolean badDirty = isBad(operation.dirty());
         boolean badValue = value != null && !ModelInstance.isStatus(value);
-        if (operation.way() == Operation.Way.BATCH && operation.dirty() == null) {
-            return Expected.status(500);
+        if (operation.way() == RandomWrite.Way.BATCH && operation.dirty() == null) {
+            return Prediction.status(500);
         }
         if (instance == null) {
             return unchanged(404, badValue || badDirty);
         }
         if (badValue) {
-            return Expected.status(deviations.apply(BAD_QUERY_REFUSED) ? 400 : 500);
+            return Prediction.status(deviations.apply(BAD_QUERY_REFUSED) ? 400 : 500);
         }
         if (overrideOf(instance) == null) {
             return unchanged(200, badDirty);
         }
         if (badDirty && deviations.apply(BAD_QUERY_REFUSED)) {
-            return Expected.status(400);
+            return Prediction.status(400);
         }
         overrides.remove(overrideKey(instance.app, instance.id));
         if (isOutdated(operation.way(), operation.dirty(), instance) && deviations.apply(LATER_DOWN_STAYS)) {
@@ -266,7 +268,7 @@ final class ReferenceModel {
         return decide(instance, UNKNOWN, value == null ? UNKNOWN : value, operation.dirty());
     }
 
-    private static boolean isOutdated(Operation.Way way, @Nullable String dirty, ModelInstance instance) {
+    private static boolean isOutdated(RandomWrite.Way way, @Nullable String dirty, ModelInstance instance) {
         return way.replicated()
                 && dirty != null
                 && !isBad(dirty)
@@ -274,44 +276,44 @@ final class ReferenceModel {
                 && !serves(instance.stated);
     }
 
-    private Expected overrideOnly(ModelInstance instance, String override) {
+    private Prediction overrideOnly(ModelInstance instance, String override) {
         boolean same = instance.override.equals(override) && instance.status.equals(instance.stated);
         instance.override = override;
         instance.status = instance.stated;
         if (!same) {
             changed(instance, "MODIFIED");
         }
-        return Expected.status(200);
+        return Prediction.status(200);
     }
 
     /**
      * Applies the change of an override. The reference detects a bad timestamp only after it has applied half of the
      * change.
      */
-    private Expected decide(ModelInstance instance, String override, String status, @Nullable String dirty) {
+    private Prediction decide(ModelInstance instance, String override, String status, @Nullable String dirty) {
         instance.override = override;
         instance.status = status;
         if (isBad(dirty)) {
-            return Expected.status(500);
+            return Prediction.status(500);
         }
         // A missing timestamp counts as 0, which is greater than a negative one.
         instance.dirty = Math.max(instance.dirty, dirty == null ? 0 : Long.parseLong(dirty));
         changed(instance, "MODIFIED");
-        return Expected.status(200);
+        return Prediction.status(200);
     }
 
-    private Expected putMetadata(Operation.PutMetadata operation) {
+    private Prediction putMetadata(RandomWrite.PutMetadata operation) {
         ModelInstance instance = find(operation.app(), operation.id());
         if (instance == null) {
-            return Expected.status(404);
+            return Prediction.status(404);
         }
         SortedMap<String, String> before = instance.content();
         instance.metadata.putAll(operation.entries());
         store(instance, false, before);
-        return Expected.status(200);
+        return Prediction.status(200);
     }
 
-    private Expected cancel(Operation.Cancel operation) {
+    private Prediction cancel(RandomWrite.Cancel operation) {
         String app = operation.app().toUpperCase(Locale.ROOT);
         SortedMap<String, ModelInstance> instances = registry.getOrDefault(app, new TreeMap<>());
         ModelInstance instance = instances.remove(operation.id());
@@ -319,11 +321,11 @@ final class ReferenceModel {
             if (anyOverrideOf(operation.id()) && !deviations.apply(CANCEL_OF_UNKNOWN_CLEARS_NOTHING)) {
                 overrides.remove(overrideKey(app, operation.id()));
             }
-            return Expected.status(404);
+            return Prediction.status(404);
         }
         overrides.remove(overrideKey(app, operation.id()));
         changed(instance, "DELETED");
-        return Expected.status(200);
+        return Prediction.status(200);
     }
 
     private void changed(ModelInstance instance, String action) {

@@ -66,7 +66,7 @@ final class Walk {
                 cause);
     }
 
-    private List<String> step(Operation operation) {
+    private List<String> step(RandomWrite operation) {
         Request request = operation.request();
         history.add(history.size() + 1 + ". " + operation.way() + " " + request);
         long before = ServerUnderTest.millis();
@@ -74,10 +74,11 @@ final class Walk {
         history.set(history.size() - 1, history.get(history.size() - 1) + " -> " + reply.status());
         long after = ServerUnderTest.millis();
         List<String> differences = new ArrayList<>();
-        Expected expected = model.apply(operation, assignedDirty(operation, reply, before, after, differences));
+        Prediction expected = model.apply(operation, assignedDirty(operation, reply, before, after, differences));
         compareAnswer(expected, reply, differences);
         if (differences.isEmpty()) {
-            List<Operation> touched = operation instanceof Operation.Batch batch ? batch.items() : List.of(operation);
+            List<RandomWrite> touched =
+                    operation instanceof RandomWrite.Batch batch ? batch.items() : List.of(operation);
             touched.forEach(each -> compareInstance(each, before, after, differences));
         }
         return differences;
@@ -85,8 +86,8 @@ final class Walk {
 
     /** Returns the lastDirtyTimestamp that the server assigned to a registration without one. */
     private long assignedDirty(
-            Operation operation, HttpAnswer reply, long before, long after, List<String> differences) {
-        boolean absent = operation instanceof Operation.Register register
+            RandomWrite operation, HttpAnswer reply, long before, long after, List<String> differences) {
+        boolean absent = operation instanceof RandomWrite.Register register
                 && register.draft().sentDirty() == null;
         if (!absent || reply.status() != 204) {
             return 0;
@@ -97,7 +98,7 @@ final class Walk {
         return assigned;
     }
 
-    private static void compareAnswer(Expected expected, HttpAnswer reply, List<String> differences) {
+    private static void compareAnswer(Prediction expected, HttpAnswer reply, List<String> differences) {
         if (!expected.statuses().contains(reply.status())) {
             differences.add("status: expected " + expected.statuses() + " but was " + reply);
             return;
@@ -119,7 +120,7 @@ final class Walk {
         }
     }
 
-    private static void compareItem(int index, Expected expected, Tree.Branch item, List<String> differences) {
+    private static void compareItem(int index, Prediction expected, Tree.Branch item, List<String> differences) {
         if (!expected.statuses().contains(Integer.valueOf(item.text("statusCode")))) {
             differences.add("item " + index + ": expected " + expected.statuses() + " but was " + item);
         }
@@ -136,7 +137,7 @@ final class Walk {
      * Compares the current instance with the model. After a change, the model takes the time of the change from the
      * server.
      */
-    private void compareInstance(Operation operation, long before, long after, List<String> differences) {
+    private void compareInstance(RandomWrite operation, long before, long after, List<String> differences) {
         ModelInstance expected = model.find(operation.app(), operation.id());
         SortedMap<String, String> seen = live(operation);
         if (expected == null || seen == null) {
@@ -154,7 +155,7 @@ final class Walk {
         differences.addAll(Seen.differences(operation.id(), expected.seen(), seen));
     }
 
-    private @Nullable SortedMap<String, String> live(Operation operation) {
+    private @Nullable SortedMap<String, String> live(RandomWrite operation) {
         String path = "apps/" + operation.app() + "/" + Request.encode(operation.id());
         HttpAnswer reply = http.send(Request.get(path, "application/json"));
         return reply.status() == 404 ? null : Seen.of(Tree.of(reply).branch("instance"));

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class CheckRig {
     final ManualLoop loop = new ManualLoop();
     final ScriptedDialer dialer = new ScriptedDialer(loop);
-    final Notes notes = new Notes();
+    final SharedVerdicts notes = new SharedVerdicts();
     final Set<String> ready = new TreeSet<>(Set.of("a"));
 
     /** Creates the health checks of one node. */

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
  * the others change.
  */
 abstract class NetflixClientContract extends ClientContract {
-    NetflixClient start(String app, String instanceId) {
-        return NetflixClient.start(serviceUrl, app, instanceId, server.setup().map(SecuredSetup::tls));
+    NetflixCaller start(String app, String instanceId) {
+        return NetflixCaller.start(serviceUrl, app, instanceId, server.setup().map(SecuredSetup::tls));
     }
 
     @Test
     void a_client_registers_renews_and_is_gone_after_its_shutdown() {
         int refusedAtFirst;
-        try (NetflixClient client = start("CART", "cart-1")) {
+        try (NetflixCaller client = start("CART", "cart-1")) {
             await().until(() -> wire.get("apps/CART/cart-1").status() == 200);
             await().until(() -> answered("PUT", "apps/CART/cart-1\\?.*", 200) >= 2);
             refusedAtFirst = answered("PUT", "apps/CART/cart-1\\?.*", 404);
@@ -39,7 +39,7 @@ abstract class NetflixClientContract extends ClientContract {
 
     @Test
     void deltas_alone_report_a_new_changed_and_cancelled_instance() {
-        try (NetflixClient client = start("WATCHER", "watcher-1")) {
+        try (NetflixCaller client = start("WATCHER", "watcher-1")) {
             await().until(() -> client.statusOf("SEED", "seed-1").equals("UP"));
 
             InstanceShapes.register(wire, "ORDERS", "o-1");
@@ -75,7 +75,7 @@ abstract class NetflixClientContract extends ClientContract {
 
     @Test
     void an_operator_takes_a_client_out_of_service_and_back_while_it_renews() {
-        try (NetflixClient client = start("STOCK", "stock-1")) {
+        try (NetflixCaller client = start("STOCK", "stock-1")) {
             await().until(() -> client.statusOf("STOCK", "stock-1").equals("UP"));
             // A heartbeat before the first registration leads to a second one.
             await().until(() -> answered("PUT", "apps/STOCK/stock-1\\?.*", 200) >= 2);
@@ -95,7 +95,7 @@ abstract class NetflixClientContract extends ClientContract {
         }
     }
 
-    static String remoteStatus(NetflixClient client) {
+    static String remoteStatus(NetflixCaller client) {
         return client.discovery().getInstanceRemoteStatus().name();
     }
 }

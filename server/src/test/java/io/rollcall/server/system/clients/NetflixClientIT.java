@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class NetflixClientIT extends NetflixClientContract {
     @Test
     void a_client_the_server_lost_registers_again() {
-        try (NetflixClient client = start("LOST", "lost-1")) {
+        try (NetflixCaller client = start("LOST", "lost-1")) {
             await().until(() -> client.statusOf("LOST", "lost-1").equals("UP"));
             int registrations = answered("POST", "apps/LOST", 204);
 
@@ -26,7 +26,7 @@ class NetflixClientIT extends NetflixClientContract {
 
     @Test
     void after_an_override_is_removed_without_a_value_the_client_reports_its_own_status() {
-        try (NetflixClient client = start("PAUSED", "paused-1")) {
+        try (NetflixCaller client = start("PAUSED", "paused-1")) {
             await().until(() -> client.statusOf("PAUSED", "paused-1").equals("UP"));
             wire.put("apps/PAUSED/paused-1/status?value=OUT_OF_SERVICE");
             await().until(() -> remoteStatus(client).equals("OUT_OF_SERVICE"));

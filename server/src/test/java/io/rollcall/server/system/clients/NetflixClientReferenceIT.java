@@ -17,7 +17,7 @@ class NetflixClientReferenceIT extends NetflixClientContract {
      */
     @Test
     void an_error_body_of_a_refused_renewal_prevents_the_client_from_registering_again() {
-        try (NetflixClient client = start("LOST", "lost-1")) {
+        try (NetflixCaller client = start("LOST", "lost-1")) {
             await().until(() -> client.statusOf("LOST", "lost-1").equals("UP"));
             int registrations = answered("POST", "apps/LOST", 204);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.Wiretap;
 import io.rollcall.server.system.clients.InstanceShapes;
-import io.rollcall.server.system.clients.NetflixClient;
+import io.rollcall.server.system.clients.NetflixCaller;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.TestProcess;
@@ -36,7 +36,7 @@ class PersistentSpringClientIT {
     @Test
     void the_entry_survives_a_crash_of_the_application_and_ends_with_its_cancel() {
         try (Wiretap tap = new Wiretap(server.port());
-                NetflixClient reader = NetflixClient.start(server.serviceUrl(), "READER", "reader-1")) {
+                NetflixCaller reader = NetflixCaller.start(server.serviceUrl(), "READER", "reader-1")) {
             TestProcess killed = SpringClient.process(tap.serviceUrl(), "kept", PERSISTENT, SHORT_LEASE);
             try (killed) {
                 Eventually.until(() -> tap.answered("PUT", PATH + "\\?.*", 200) >= 3);

@@ -6,7 +6,7 @@ import io.rollcall.replication.wire.PeerRequest;
 import java.util.regex.Pattern;
 
 /** Converts messages between nodes to text, for display. */
-public final class Messages {
+public final class MessageText {
     private static final Pattern STATEMENT = Pattern.compile("statement=(\\w+) \\{.*?\"metadata\":(\\{[^}]*})[^}]*}");
     private static final Pattern VERSION = Pattern.compile(
             "Version\\[dirty=(\\d+), life=(\\d+), cancelled=(\\w+), epoch=(\\d+), tombstone=(\\w+), contentHash=-?\\d+,"
@@ -14,7 +14,7 @@ public final class Messages {
     private static final Pattern NOISE = Pattern.compile(
             "InstanceRecord|key=|version=|record=|statement=null, |reason=null, |sinceVouched=|writer=");
 
-    private Messages() {}
+    private MessageText() {}
 
     /** Removes the parts that are the same in all messages, so that the rest is readable. */
     private static String brief(String message) {

@@ -13,20 +13,20 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** Netflix's own client with its Jersey 3 transport. Its intervals are one second instead of 30. */
-public record NetflixClient(DiscoveryClient discovery) implements AutoCloseable {
-    public static NetflixClient start(String serviceUrl, String app, String instanceId) {
+public record NetflixCaller(DiscoveryClient discovery) implements AutoCloseable {
+    public static NetflixCaller start(String serviceUrl, String app, String instanceId) {
         return start(serviceUrl, app, instanceId, Optional.empty());
     }
 
     /** @param tls has the authorities to trust; those of Java if it is empty */
-    static NetflixClient start(String serviceUrl, String app, String instanceId, Optional<SSLContext> tls) {
+    static NetflixCaller start(String serviceUrl, String app, String instanceId, Optional<SSLContext> tls) {
         MyDataCenterInstanceConfig instance = new OwnInstance(app, instanceId);
         ApplicationInfoManager self =
                 new ApplicationInfoManager(instance, new EurekaConfigBasedInstanceInfoProvider(instance).get());
         self.setInstanceStatus(InstanceInfo.InstanceStatus.UP);
         Jersey3DiscoveryClientOptionalArgs options = new Jersey3DiscoveryClientOptionalArgs();
         tls.ifPresent(options::setSSLContext);
-        return new NetflixClient(new DiscoveryClient(
+        return new NetflixCaller(new DiscoveryClient(
                 self, new EverySecond(serviceUrl), Jersey3TransportClientFactories.getInstance(), options));
     }
 

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A write of a random history, and the way in which the server receives it. */
-sealed interface Operation {
+sealed interface RandomWrite {
 
     enum Way {
         CLIENT,
@@ -32,7 +32,7 @@ sealed interface Operation {
     /** This write as an item of a batch. */
     String item();
 
-    record Register(String app, Draft draft, boolean xml, Way way) implements Operation {
+    record Register(String app, Draft draft, boolean xml, Way way) implements RandomWrite {
         @Override
         public String id() {
             return draft.key();
@@ -54,7 +54,7 @@ sealed interface Operation {
     }
 
     record Heartbeat(String app, String id, @Nullable String dirty, @Nullable String override, Way way)
-            implements Operation {
+            implements RandomWrite {
         @Override
         public Request request() {
             String path =
@@ -68,7 +68,7 @@ sealed interface Operation {
         }
     }
 
-    record Cancel(String app, String id, Way way) implements Operation {
+    record Cancel(String app, String id, Way way) implements RandomWrite {
         @Override
         public Request request() {
             return marked(Request.of("DELETE", pathOf(app, id)), way);
@@ -82,7 +82,7 @@ sealed interface Operation {
 
     /** Sets an override, or removes it and gives the status to go to. */
     record ChangeStatus(boolean removes, String app, String id, @Nullable String value, @Nullable String dirty, Way way)
-            implements Operation {
+            implements RandomWrite {
         @Override
         public Request request() {
             String path = pathOf(app, id) + "/status" + query("value", value, "lastDirtyTimestamp", dirty);
@@ -95,7 +95,7 @@ sealed interface Operation {
         }
     }
 
-    record PutMetadata(String app, String id, Map<String, String> entries, Way way) implements Operation {
+    record PutMetadata(String app, String id, Map<String, String> entries, Way way) implements RandomWrite {
         @Override
         public Request request() {
             String query = entries.entrySet().stream()
@@ -110,7 +110,7 @@ sealed interface Operation {
         }
     }
 
-    record Batch(List<Operation> items) implements Operation {
+    record Batch(List<RandomWrite> items) implements RandomWrite {
         public Batch {
             items = List.copyOf(items);
         }
@@ -132,7 +132,7 @@ sealed interface Operation {
 
         @Override
         public Request request() {
-            return Request.batch(items.stream().map(Operation::item).toArray(String[]::new));
+            return Request.batch(items.stream().map(RandomWrite::item).toArray(String[]::new));
         }
 
         @Override

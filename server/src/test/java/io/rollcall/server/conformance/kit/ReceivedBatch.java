@@ -7,13 +7,13 @@ import io.rollcall.testkit.JsonText;
 import java.util.List;
 
 /** A batch that the kit received, whatever its answer was. */
-record Batch(JsonNode body, List<Item> items, String path, HttpHeaders headers) {
+record ReceivedBatch(JsonNode body, List<Item> items, String path, HttpHeaders headers) {
 
-    static Batch of(Request request) {
+    static ReceivedBatch of(Request request) {
         JsonNode body = JsonText.read(request.getBody());
         List<Item> items =
                 body.path("replicationList").valueStream().map(Item::new).toList();
-        return new Batch(body, items, request.getUrl(), request.getHeaders());
+        return new ReceivedBatch(body, items, request.getUrl(), request.getHeaders());
     }
 
     /** The first value of a header, or an empty text. */

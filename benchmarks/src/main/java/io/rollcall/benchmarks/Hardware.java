@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** Describes the machine on which figures were measured. Figures without it cannot be compared. */
-public final class Machine {
-    private Machine() {}
+public final class Hardware {
+    private Hardware() {}
 
     public static String describe() {
         return String.format(

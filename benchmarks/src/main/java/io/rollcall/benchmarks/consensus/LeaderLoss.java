@@ -8,7 +8,7 @@ import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * between the two remaining nodes and pauses for a few milliseconds after each refusal. At the end, all nodes must have
  * every acknowledged write.
  */
-final class Failover {
+final class LeaderLoss {
     private static final Duration RETRY_DELAY = Duration.ofMillis(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int WRITES_BEFORE = 100;
@@ -57,7 +57,7 @@ final class Failover {
         }
     }
 
-    private Failover(RollcallGroup group, Fault fault) {
+    private LeaderLoss(RollcallGroup group, Fault fault) {
         this.group = group;
         this.fault = fault;
     }
@@ -68,7 +68,7 @@ final class Failover {
         Table table = report.table("failover", "try", "killed", "ms", "refused", "answered by");
         List<Double> millis = new ArrayList<>();
         try (RollcallGroup group = RollcallGroup.start(settings, RollcallGroup.Members.ALL)) {
-            Failover failover = new Failover(group, fault);
+            LeaderLoss failover = new LeaderLoss(group, fault);
             group.wake(failover.fleet.instance(0));
             for (int i = 0; i < settings.tries(); i++) {
                 millis.add(failover.once(i, table));
@@ -127,8 +127,8 @@ final class Failover {
     private boolean write(Server node) {
         writes++;
         int number = (int) (writes % fleet.size());
-        Request request =
-                Request.registerPersistent(fleet.instance(number).withLastDirtyTimestamp(Fleet.DIRTY + writes));
+        LoadRequest request =
+                LoadRequest.registerPersistent(fleet.instance(number).withLastDirtyTimestamp(Fleet.DIRTY + writes));
         boolean done = node.status(request.bytes()) == request.expected();
         if (done) {
             acknowledged.put(number, Fleet.DIRTY + writes);
@@ -141,7 +141,7 @@ final class Failover {
         for (Server node : group.nodes()) {
             for (Map.Entry<Integer, Long> each : acknowledged.entrySet()) {
                 Instance instance = fleet.instance(each.getKey());
-                long held = node.read(Request.path(instance))
+                long held = node.read(LoadRequest.path(instance))
                         .json()
                         .at("/instance/lastDirtyTimestamp")
                         .asLong();

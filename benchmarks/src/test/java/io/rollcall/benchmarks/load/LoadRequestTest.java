@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class RequestTest {
+class LoadRequestTest {
     /** Otherwise the server only renews a lease, and the cost of a change looks like none. */
     @Test
     void each_endless_change_differs_from_the_last_one_of_the_same_instance() {
         Fleet fleet = new Fleet(20, 100);
-        Supplier<Request> changes = Request.endlessChanges(fleet);
+        Supplier<LoadRequest> changes = LoadRequest.endlessChanges(fleet);
         Map<String, String> last = new HashMap<>();
 
         for (int i = 0; i < 3 * fleet.size(); i++) {

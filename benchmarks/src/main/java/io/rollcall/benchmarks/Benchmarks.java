@@ -9,7 +9,7 @@ import io.rollcall.benchmarks.scale.ScaleCommand;
 import java.util.Arrays;
 
 /** The command line of the benchmarks. */
-public final class Main {
+public final class Benchmarks {
     private static final String USAGE =
             """
             usage: java -jar benchmarks.jar COMMAND
@@ -24,7 +24,7 @@ public final class Main {
             With --help, a command lists its flags. See benchmarks/README.md.
             """;
 
-    private Main() {}
+    private Benchmarks() {}
 
     public static void main(String[] arguments) throws Exception {
         if (arguments.length == 0) {

@@ -13,31 +13,31 @@ import org.jspecify.annotations.Nullable;
  * @param live the model's object for {@code entity}, to read its state at the end of a batch
  * @param items expected answers to the items of a batch
  */
-record Expected(
+record Prediction(
         Set<Integer> statuses,
         @Nullable Map<String, String> entity,
         @Nullable ModelInstance live,
-        List<Expected> items) {
+        List<Prediction> items) {
 
-    static Expected status(Integer... statuses) {
-        return new Expected(Set.of(statuses), null, null, List.of());
+    static Prediction status(Integer... statuses) {
+        return new Prediction(Set.of(statuses), null, null, List.of());
     }
 
-    static Expected conflict(ModelInstance newer) {
-        return new Expected(Set.of(409), newer.seen(), newer, List.of());
+    static Prediction conflict(ModelInstance newer) {
+        return new Prediction(Set.of(409), newer.seen(), newer, List.of());
     }
 
-    static Expected batch(List<Expected> items) {
-        return new Expected(Set.of(200), null, null, items);
+    static Prediction batch(List<Prediction> items) {
+        return new Prediction(Set.of(200), null, null, items);
     }
 
     /** Returns a copy with the current state of the entity. */
-    Expected withEntityOfNow() {
-        return new Expected(statuses, live == null ? entity : live.seen(), live, items);
+    Prediction withEntityOfNow() {
+        return new Prediction(statuses, live == null ? entity : live.seen(), live, items);
     }
 
     /** Returns a copy with another instance as the entity, or without one if null. */
-    Expected withEntityOf(@Nullable ModelInstance other) {
-        return new Expected(statuses, other == null ? null : other.seen(), other, items);
+    Prediction withEntityOf(@Nullable ModelInstance other) {
+        return new Prediction(statuses, other == null ? null : other.seen(), other, items);
     }
 }

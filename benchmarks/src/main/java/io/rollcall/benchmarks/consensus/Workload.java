@@ -2,7 +2,7 @@ package io.rollcall.benchmarks.consensus;
 
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.load.Load;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
 import java.nio.charset.StandardCharsets;
@@ -17,15 +17,16 @@ import java.util.function.Supplier;
  * The same registrations for every server: all instances in turn, repeatedly, 1.2 KB each. Rollcall needs a newer
  * timestamp each time, otherwise the registration changes nothing; etcd stores every put.
  */
-final class Registrations {
+final class Workload {
     private static final byte[] STAMP = "\"lastDirtyTimestamp\":\"".getBytes(StandardCharsets.US_ASCII);
     private static final int DIGITS = 13;
 
-    private Registrations() {}
+    private Workload() {}
 
     /** Persistent registrations for Rollcall, with timestamps that start at {@code firstStamp}. */
-    static Supplier<Request> persistent(List<Instance> instances, long firstStamp) {
-        Request[] requests = instances.stream().map(Request::registerPersistent).toArray(Request[]::new);
+    static Supplier<LoadRequest> persistent(List<Instance> instances, long firstStamp) {
+        LoadRequest[] requests =
+                instances.stream().map(LoadRequest::registerPersistent).toArray(LoadRequest[]::new);
         int[] stamps = Arrays.stream(requests)
                 .mapToInt(request -> stampIn(request.bytes()))
                 .toArray();
@@ -38,16 +39,17 @@ final class Registrations {
     }
 
     /** Puts over gRPC: the key is the name of the instance, the value its JSON. */
-    static Supplier<Request> calls(Fleet fleet) {
-        return fixed(fleet, instance -> Request.call("put", "/etcdserverpb.KV/Put", key(instance), value(instance)));
+    static Supplier<LoadRequest> calls(Fleet fleet) {
+        return fixed(
+                fleet, instance -> LoadRequest.call("put", "/etcdserverpb.KV/Put", key(instance), value(instance)));
     }
 
     /** The same puts through the JSON gateway. */
-    static Supplier<Request> gateway(Fleet fleet) {
+    static Supplier<LoadRequest> gateway(Fleet fleet) {
         Base64.Encoder base64 = Base64.getEncoder();
         return fixed(
                 fleet,
-                instance -> Request.json(
+                instance -> LoadRequest.json(
                         "put",
                         "/v3/kv/put",
                         ("{\"key\":\"" + base64.encodeToString(key(instance)) + "\",\"value\":\""
@@ -55,8 +57,8 @@ final class Registrations {
                                 .getBytes(StandardCharsets.US_ASCII)));
     }
 
-    private static Supplier<Request> fixed(Fleet fleet, Function<Instance, Request> make) {
-        return Load.inTurns(fleet.all().stream().map(make).toArray(Request[]::new));
+    private static Supplier<LoadRequest> fixed(Fleet fleet, Function<Instance, LoadRequest> make) {
+        return Load.inTurns(fleet.all().stream().map(make).toArray(LoadRequest[]::new));
     }
 
     private static byte[] key(Instance instance) {

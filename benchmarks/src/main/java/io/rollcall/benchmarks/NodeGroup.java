@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Rollcall nodes on free ports of the loopback address. Waiting for all of them takes a minute at most. */
-public final class Cluster implements AutoCloseable {
+public final class NodeGroup implements AutoCloseable {
     public static final List<String> NAMES = List.of("a", "b", "c");
     private static final int SECRET_BYTES = 32;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -57,7 +57,7 @@ public final class Cluster implements AutoCloseable {
      *
      * @param flags JVM flags of each node
      */
-    public Cluster(
+    public NodeGroup(
             Path jar,
             List<String> flags,
             List<String> names,
@@ -116,7 +116,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Starts nodes and waits until each is ready and connected to all running nodes. */
-    public Cluster start(List<String> some) throws IOException {
+    public NodeGroup start(List<String> some) throws IOException {
         for (String name : some) {
             launch(name);
         }

@@ -4,7 +4,7 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.PeerRequest;
 
 /** Observes the requests between nodes. */
-public interface Wiretap {
+public interface RequestObserver {
     /** Called when a node sends a request. */
     default void sent(NodeLife sender, Machine to, PeerRequest.Kind kind, byte[] request) {}
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Stored verdicts, shared by all nodes of a test. */
-final class Notes implements VerdictStore {
+final class SharedVerdicts implements VerdictStore {
     private final Map<InstanceKey, InstanceStatus> held = new HashMap<>();
     /** All published verdicts, in order. */
     final List<String> published = new ArrayList<>();

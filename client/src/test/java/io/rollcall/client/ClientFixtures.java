@@ -22,8 +22,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Creates instances and answers of servers. */
-public final class InstanceFixtures {
-    private InstanceFixtures() {}
+public final class ClientFixtures {
+    private ClientFixtures() {}
 
     public static RegisteredInstance added(Instance instance) {
         return Instances.registered(instance);
@@ -38,7 +38,7 @@ public final class InstanceFixtures {
     public static Applications full(Instance... instances) {
         return answer(
                 hash(instances),
-                Arrays.stream(instances).map(InstanceFixtures::added).toArray(RegisteredInstance[]::new));
+                Arrays.stream(instances).map(ClientFixtures::added).toArray(RegisteredInstance[]::new));
     }
 
     /** A delta from a server whose registry has this hash. */
@@ -73,7 +73,7 @@ public final class InstanceFixtures {
     /** A complete snapshot of a watch. */
     static WatchSignal snapshot(String token, Instance... instances) {
         return new WatchSignal.Snapshot(
-                Arrays.stream(instances).map(InstanceFixtures::added).toList(), true, token);
+                Arrays.stream(instances).map(ClientFixtures::added).toList(), true, token);
     }
 
     static WatchSignal shown(@Nullable String token, Instance... instances) {

@@ -3,21 +3,21 @@ package io.rollcall.benchmarks.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.benchmarks.Fleet;
-import io.rollcall.benchmarks.load.Request;
+import io.rollcall.benchmarks.load.LoadRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class RegistrationsTest {
+class WorkloadTest {
     private final Fleet fleet = new Fleet(1, 2);
 
-    private static String text(Request request) {
+    private static String text(LoadRequest request) {
         return new String(request.bytes(), StandardCharsets.UTF_8);
     }
 
     @Test
     void registrations_differ_only_in_their_increasing_timestamp() {
-        Supplier<Request> requests = Registrations.persistent(fleet.all(), Fleet.DIRTY);
+        Supplier<LoadRequest> requests = Workload.persistent(fleet.all(), Fleet.DIRTY);
 
         String first = text(requests.get());
         String second = text(requests.get());
@@ -30,10 +30,10 @@ class RegistrationsTest {
 
     @Test
     void etcd_gets_the_same_document_over_grpc_and_the_gateway() {
-        String document = new String(Registrations.value(fleet.instance(0)), StandardCharsets.UTF_8);
+        String document = new String(Workload.value(fleet.instance(0)), StandardCharsets.UTF_8);
 
-        String call = text(Registrations.calls(fleet).get());
-        String gateway = text(Registrations.gateway(fleet).get());
+        String call = text(Workload.calls(fleet).get());
+        String gateway = text(Workload.gateway(fleet).get());
 
         assertThat(call).contains(document);
         String base64 = gateway.substring(gateway.indexOf("\"value\":\"") + 9, gateway.lastIndexOf('"'));

@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * @param counted whether its latency is recorded
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Request(String name, byte[] bytes, int expected, boolean counted) {
-    static final Request NONE = new Request("nothing", new byte[0], 0, false);
+public record LoadRequest(String name, byte[] bytes, int expected, boolean counted) {
+    static final LoadRequest NONE = new LoadRequest("nothing", new byte[0], 0, false);
 
     /** The headers of a Java client. */
     private static final String COMMON = String.join(
@@ -30,13 +30,13 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
             "User-Agent: Java-EurekaClient/v2.0.4",
             "");
 
-    public static Request renew(Instance instance) {
+    public static LoadRequest renew(Instance instance) {
         byte[] bytes = ascii("PUT " + path(instance) + "?status=UP&lastDirtyTimestamp=" + instance.lastDirtyTimestamp()
                 + COMMON + "Content-Length: 0\r\n\r\n");
-        return new Request("renew", bytes, 200, true);
+        return new LoadRequest("renew", bytes, 200, true);
     }
 
-    public static Request register(Instance instance) {
+    public static LoadRequest register(Instance instance) {
         return post("register", "/eureka/apps/" + instance.app(), COMMON, EurekaJson.registration(instance), 204);
     }
 
@@ -45,7 +45,7 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** Registers a persistent instance. */
-    public static Request registerPersistent(Instance instance) {
+    public static LoadRequest registerPersistent(Instance instance) {
         return post(
                 "persist",
                 "/eureka/apps/" + instance.app() + "?ephemeral=false",
@@ -55,61 +55,61 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** A call through etcd's JSON gateway. */
-    public static Request json(String name, String path, byte[] body) {
+    public static LoadRequest json(String name, String path, byte[] body) {
         return post(name, path, " HTTP/1.1\r\nHost: localhost\r\n", body, 200);
     }
 
-    private static Request post(String name, String path, String headers, byte[] body, int expected) {
+    private static LoadRequest post(String name, String path, String headers, byte[] body, int expected) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.writeBytes(ascii("POST " + path + headers + "Content-Type: application/json\r\nContent-Length: "
                 + body.length + "\r\n\r\n"));
         bytes.writeBytes(body);
-        return new Request(name, bytes.toByteArray(), expected, true);
+        return new LoadRequest(name, bytes.toByteArray(), expected, true);
     }
 
     /** A unary gRPC call whose message has byte fields, numbered from 1. */
-    public static Request call(String name, String method, byte[]... fields) {
+    public static LoadRequest call(String name, String method, byte[]... fields) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         for (int i = 0; i < fields.length; i++) {
             GrpcFrames.field(message, i + 1, fields[i]);
         }
-        return new Request(name, GrpcFrames.call(method, message.toByteArray()), 0, true);
+        return new LoadRequest(name, GrpcFrames.call(method, message.toByteArray()), 0, true);
     }
 
     /** Same as this request, with other bytes. */
-    public Request withBytes(byte[] other) {
-        return new Request(name, other, expected, counted);
+    public LoadRequest withBytes(byte[] other) {
+        return new LoadRequest(name, other, expected, counted);
     }
 
     /** Same as this request, with one more header line. */
-    Request withHeader(String line) {
+    LoadRequest withHeader(String line) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("\r\n", "\r\n" + line + "\r\n");
         return withBytes(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    public static Request full() {
+    public static LoadRequest full() {
         return get("full", "");
     }
 
-    public static Request application(String name) {
+    public static LoadRequest application(String name) {
         return get("application", name);
     }
 
-    public static Request delta() {
+    public static LoadRequest delta() {
         return get("delta", "delta");
     }
 
-    private static Request get(String name, String path) {
-        return new Request(name, ascii("GET /eureka/apps/" + path + COMMON + "\r\n"), 200, true);
+    private static LoadRequest get(String name, String path) {
+        return new LoadRequest(name, ascii("GET /eureka/apps/" + path + COMMON + "\r\n"), 200, true);
     }
 
-    public static Request cancel(Instance instance) {
+    public static LoadRequest cancel(Instance instance) {
         byte[] bytes = ascii("DELETE " + path(instance) + COMMON + "\r\n");
-        return new Request("cancel", bytes, 200, true);
+        return new LoadRequest("cancel", bytes, 200, true);
     }
 
-    Request uncounted() {
-        return new Request(name, bytes, expected, false);
+    LoadRequest uncounted() {
+        return new LoadRequest(name, bytes, expected, false);
     }
 
     private static byte[] ascii(String text) {
@@ -117,24 +117,24 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** Returns the requests of a kind of load, as the command line names it. */
-    static Request[] ofKind(String kind, Fleet fleet) {
+    static LoadRequest[] ofKind(String kind, Fleet fleet) {
         return switch (kind) {
             case "renew" -> renewals(fleet);
             case "register" -> changes(fleet);
-            case "full" -> new Request[] {full()};
+            case "full" -> new LoadRequest[] {full()};
             case "full-changing" -> readsAmongChanges(full(), fleet);
             case "delta" -> readsAmongChanges(delta(), fleet);
             default -> throw new IllegalArgumentException("unknown load: " + kind);
         };
     }
 
-    public static Request[] registrations(Fleet fleet) {
-        return fleet.all().stream().map(Request::register).toArray(Request[]::new);
+    public static LoadRequest[] registrations(Fleet fleet) {
+        return fleet.all().stream().map(LoadRequest::register).toArray(LoadRequest[]::new);
     }
 
     /** Renews each instance of a fleet, in a scattered order. */
-    public static Request[] renewals(Fleet fleet) {
-        Request[] renewals = new Request[fleet.size()];
+    public static LoadRequest[] renewals(Fleet fleet) {
+        LoadRequest[] renewals = new LoadRequest[fleet.size()];
         for (int i = 0; i < renewals.length; i++) {
             renewals[i] = renew(fleet.instance((int) (i * 7_919L % renewals.length)));
         }
@@ -142,8 +142,8 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** Changes each instance of a fleet twice. */
-    public static Request[] changes(Fleet fleet) {
-        Request[] changes = new Request[2 * fleet.size()];
+    public static LoadRequest[] changes(Fleet fleet) {
+        LoadRequest[] changes = new LoadRequest[2 * fleet.size()];
         for (int i = 0; i < changes.length; i++) {
             int instance = (int) (i % fleet.size() * 7_919L % fleet.size());
             changes[i] = register(fleet.changed(instance, i / fleet.size()));
@@ -152,7 +152,7 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** An endless supply of changes to all instances in turn. Each differs from the last one of the same instance. */
-    public static Supplier<Request> endlessChanges(Fleet fleet) {
+    public static Supplier<LoadRequest> endlessChanges(Fleet fleet) {
         AtomicInteger next = new AtomicInteger();
         return () -> {
             int change = next.getAndIncrement();
@@ -163,9 +163,9 @@ public record Request(String name, byte[] bytes, int expected, boolean counted) 
     }
 
     /** Reads with a change as every tenth request; the latency of changes does not count. */
-    static Request[] readsAmongChanges(Request read, Fleet fleet) {
-        Request[] changes = changes(fleet);
-        Request[] mixed = new Request[changes.length * 10];
+    static LoadRequest[] readsAmongChanges(LoadRequest read, Fleet fleet) {
+        LoadRequest[] changes = changes(fleet);
+        LoadRequest[] mixed = new LoadRequest[changes.length * 10];
         for (int i = 0; i < mixed.length; i++) {
             mixed[i] = i % 10 == 0 ? changes[i / 10].uncounted() : read;
         }

@@ -2,6 +2,6 @@ package io.rollcall.client.planted;
 
 import io.rollcall.replication.replica.request.RequestOutcome;
 
-final class UsesReplication {
+final class UsesAReplica {
     RequestOutcome outcome = RequestOutcome.DONE;
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** All operations of one history with their results. Guarded by itself. */
-final class Recording {
+final class HistoryLog {
     private final List<Entry> entries = new ArrayList<>();
 
     /**
