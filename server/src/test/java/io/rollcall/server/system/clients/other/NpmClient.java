@@ -11,13 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * A Node.js process that runs {@code eureka-js-client} and prints its events line by line. {@code npm ci} installs the
- * package from its lock file below {@code target}.
- */
+/** A Node.js process that runs {@code eureka-js-client} and prints its events line by line. */
 final class NpmClient implements AutoCloseable {
-    private static final Path INSTALLED = Path.of("target", "npm");
-
     private final List<JsonNode> told = new CopyOnWriteArrayList<>();
     private final TestProcess process;
 
@@ -25,9 +20,9 @@ final class NpmClient implements AutoCloseable {
         process = TestProcess.start(program, line -> told.add(JsonText.read(line)));
     }
 
-    /** Installs the package. Skips the tests if there is no Node.js. */
-    static void install() throws IOException {
-        NpmPackage.install(Path.of("src", "test", "resources", "npm", "client.js"), INSTALLED);
+    /** Installs the package in a folder that no other test class uses. Skips the tests if there is no Node.js. */
+    static Path install(Path folder) throws IOException {
+        return NpmPackage.install(Path.of("src", "test", "resources", "npm", "client.js"), folder);
     }
 
     /**
@@ -35,10 +30,9 @@ final class NpmClient implements AutoCloseable {
      *
      * @param fetches how it updates its list: {@code full} or {@code delta}
      */
-    static NpmClient start(ServerProcess server, String app, String id, String fetches) {
-        ProcessBuilder program = new ProcessBuilder("node", "client.js", server.serviceUrl(), app, id, fetches)
-                .directory(INSTALLED.toFile())
-                .redirectError(INSTALLED.resolve(id + ".log").toFile());
+    static NpmClient start(Path script, ServerProcess server, String app, String id, String fetches) {
+        ProcessBuilder program = new ProcessBuilder("node", script.toString(), server.serviceUrl(), app, id, fetches)
+                .redirectError(script.resolveSibling(id + ".log").toFile());
         server.setup().ifPresent(setup -> program.environment()
                 .put("NODE_EXTRA_CA_CERTS", setup.trusted().toString()));
         NpmClient client = new NpmClient(program);

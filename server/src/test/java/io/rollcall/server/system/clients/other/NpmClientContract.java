@@ -9,6 +9,7 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import org.awaitility.Awaitility;
@@ -16,12 +17,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life cycle of an application that uses npm's {@code eureka-js-client}. */
 @ExtendWith(ServerOfClass.class)
 abstract class NpmClientContract {
+    private static Path script;
+
     private ServerProcess server;
     private HttpTarget wire;
 
@@ -32,8 +36,8 @@ abstract class NpmClientContract {
     }
 
     @BeforeAll
-    static void install() throws IOException {
-        NpmClient.install();
+    static void install(@TempDir Path folder) throws IOException {
+        script = NpmClient.install(folder);
     }
 
     private String statusOf(String path) {
@@ -47,7 +51,7 @@ abstract class NpmClientContract {
         String app = "NPM-" + fetches.toUpperCase(Locale.ROOT);
         String id = app + "-1";
         String path = "apps/" + app + "/" + id;
-        try (NpmClient client = NpmClient.start(server, app, id, fetches)) {
+        try (NpmClient client = NpmClient.start(script, server, app, id, fetches)) {
             assertThat(client.told("registered")).isEqualTo(1);
             assertThat(statusOf(path)).isEqualTo("UP");
             client.awaitTold("heartbeat", 3);
@@ -67,7 +71,7 @@ abstract class NpmClientContract {
     void an_instance_that_leaves_or_is_put_out_of_service_is_no_longer_called() {
         InstanceShapes.register(wire, "STOCK", "stock-1");
         InstanceShapes.register(wire, "STOCK", "stock-2");
-        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-reader", "full")) {
+        try (NpmClient client = NpmClient.start(script, server, "npm-app", "npm-reader", "full")) {
             Eventually.until(() -> client.instancesOf("STOCK").size() == 2);
 
             wire.put("apps/STOCK/stock-1/status?value=OUT_OF_SERVICE");
@@ -81,7 +85,7 @@ abstract class NpmClientContract {
     @Test
     void an_instance_that_replaces_another_at_the_same_host_and_port_is_called() {
         InstanceShapes.register(wire, "SHOP", InstanceBody.up("SHOP", "shop-1").with("hostName", "shop"));
-        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-follower", "delta")) {
+        try (NpmClient client = NpmClient.start(script, server, "npm-app", "npm-follower", "delta")) {
             Eventually.until(() -> client.instancesOf("SHOP").toString().equals("[shop-1]"));
 
             wire.delete("apps/SHOP/shop-1");
@@ -97,7 +101,7 @@ abstract class NpmClientContract {
 
     @Test
     void an_instance_that_the_server_lost_registers_again() {
-        try (NpmClient client = NpmClient.start(server, "npm-app", "npm-lost", "full")) {
+        try (NpmClient client = NpmClient.start(script, server, "npm-app", "npm-lost", "full")) {
             wire.delete("apps/NPM-APP/npm-lost");
 
             client.awaitTold("registered", 2);
