@@ -152,13 +152,14 @@ public final class Stores implements AutoCloseable {
     }
 
     /**
-     * Starts all members and waits until each runs. The group would treat a member that starts late as one that lost
-     * its data.
+     * Starts all members and waits until each runs and has a log entry. The group would treat a member that starts late
+     * as one that lost its data, and would not count the vote of one that stops before its first entry.
      */
     public Stores startAll() {
         members.forEach(member -> start(member.id()));
-        Eventually.until("all members run", () -> running.values().stream()
-                .allMatch(store -> store.status().state() == State.RUNNING));
+        Eventually.until("all members run with a log entry", () -> running.values().stream()
+                .map(RaftStore::status)
+                .allMatch(status -> status.state() == State.RUNNING && status.appliedIndex() >= 0));
         return this;
     }
 
@@ -353,7 +354,7 @@ public final class Stores implements AutoCloseable {
 
     public static ProposeResult.Committed committed(RaftStore store, Command command) {
         ProposeResult result = patiently(store, command).join();
-        assertThat(result).isInstanceOf(ProposeResult.Committed.class);
+        assertThat(result).as(() -> "at " + store.status()).isInstanceOf(ProposeResult.Committed.class);
         return (ProposeResult.Committed) result;
     }
 

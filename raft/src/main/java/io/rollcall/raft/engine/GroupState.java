@@ -86,6 +86,11 @@ public final class GroupState {
         return division().map(one -> one.getInfo().getCurrentTerm()).orElse(0L);
     }
 
+    /** Whether this member has an entry or a snapshot on its disk. */
+    public boolean hasLog() {
+        return division().filter(one -> one.getRaftLog().getFlushIndex() >= 0).isPresent();
+    }
+
     /** The last index that any member has committed, as far as this one has heard; -1 if it knows none. */
     long committedIndex() {
         return division().stream()

@@ -11,10 +11,12 @@ import io.rollcall.raft.transport.link.RefusedGreetingException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.GroupInfoReply;
@@ -28,6 +30,7 @@ import org.apache.ratis.protocol.exceptions.GroupMismatchException;
  * @param others number of the other members
  * @param leader the first one that leads; the members after it were not asked
  * @param followers ids of the others that have a log
+ * @param empty ids of the members that run without a log, this one included
  * @param silent those that do not answer, each with the reason
  * @param elsewhere ids of the others that are in another group, whose {@code raft.cluster} differs
  * @param refusing the silent ones that refuse a connection from this member, each with its reason
@@ -36,6 +39,7 @@ public record GroupSurvey(
         int others,
         Optional<Leader> leader,
         List<String> followers,
+        List<String> empty,
         Map<String, String> silent,
         List<String> elsewhere,
         List<String> refusing) {
@@ -49,6 +53,7 @@ public record GroupSurvey(
     public static GroupSurvey run(RaftSettings settings, Engine engine) {
         List<Member> others = others(settings, engine.group());
         List<String> followers = new ArrayList<>();
+        List<String> empty = new ArrayList<>(engine.group().hasLog() ? List.of() : List.of(settings.self()));
         Map<String, String> silent = new LinkedHashMap<>();
         List<String> elsewhere = new ArrayList<>();
         List<String> refusing = new ArrayList<>();
@@ -61,9 +66,12 @@ public record GroupSurvey(
                         .orElse(null);
                 if (info != null && info.getRoleInfoProto().getRole() == RaftPeerRole.LEADER) {
                     Leader leader = new Leader(id, List.copyOf(info.getGroup().getPeers()));
-                    return new GroupSurvey(others.size(), Optional.of(leader), followers, silent, elsewhere, refusing);
+                    return new GroupSurvey(
+                            others.size(), Optional.of(leader), followers, empty, silent, elsewhere, refusing);
                 }
-                if (info != null) {
+                if (info == null) {
+                    empty.add(other.id());
+                } else {
                     followers.add(other.id());
                 }
             } catch (GroupMismatchException another) {
@@ -75,7 +83,7 @@ public record GroupSurvey(
                 silent.put(other.id(), reason(failed));
             }
         }
-        return new GroupSurvey(others.size(), Optional.empty(), followers, silent, elsewhere, refusing);
+        return new GroupSurvey(others.size(), Optional.empty(), followers, empty, silent, elsewhere, refusing);
     }
 
     /** Says in plain words why a request to another member failed. The engine passes on texts of its libraries. */
@@ -138,7 +146,7 @@ public record GroupSurvey(
                                 + " of " + (others + 1) + " can be reached: " + String.join(", ", reasons));
     }
 
-    /** Why no leader can be elected; empty if a majority answers. */
+    /** Why no leader can be elected; empty if a majority can vote. */
     String whyNoMajority() {
         int all = others + 1;
         int majority = all / 2 + 1;
@@ -150,9 +158,22 @@ public record GroupSurvey(
         if (!refusing.isEmpty()) {
             return "there is no leader, and this member is refused by " + String.join(", ", refusing);
         }
-        return all - silent.size() >= majority
+        String needed = "there is no leader: " + majority + " of " + all + " members have to run";
+        String unanswered = sentence(silent.keySet(), "does not answer", "do not answer");
+        int running = all - silent.size();
+        if (running < majority) {
+            return needed + ", and " + unanswered;
+        }
+        // A member without a log may have lost it, so the engine counts its vote only in a group without entries.
+        boolean isNew = empty.size() == running;
+        return isNew || running - empty.size() >= majority
                 ? ""
-                : "there is no leader: " + majority + " of " + all + " members have to run, and "
-                        + String.join(", ", silent.keySet()) + (silent.size() == 1 ? " does" : " do") + " not answer";
+                : needed + " with their data, but " + sentence(empty, "has none", "have none")
+                        + (silent.isEmpty() ? "" : " and " + unanswered);
+    }
+
+    private static String sentence(Collection<String> members, String singular, String plural) {
+        return members.stream().sorted().collect(Collectors.joining(", ")) + " "
+                + (members.size() == 1 ? singular : plural);
     }
 }

@@ -156,4 +156,29 @@ class RemovedMemberTest {
         eventually(left, register("after"));
         await(() -> left.status().why().isEmpty());
     }
+
+    @Test
+    void a_member_that_stopped_before_its_first_entry_has_no_vote_and_the_status_says_so() {
+        stores.election(Stores.NEVER).members().forEach(member -> stores.start(member.id()));
+        stores.all().forEach(store -> await(store, State.RUNNING));
+        stores.stopAll();
+        RaftStore left = stores.election(Stores.ELECTION).start("n1");
+        stores.start("n2");
+        eventually(left, register("before"));
+        stores.stop("n2");
+        await(() -> left.status().why().endsWith("n0, n2 do not answer"));
+
+        RaftStore empty = stores.start("n0");
+
+        String why = "there is no leader: 2 of 3 members have to run with their data, but n0 has none and n2 does not"
+                + " answer";
+        Eventually.asserted(() -> assertThat(stores.all())
+                .extracting(store -> store.status().why())
+                .containsExactly(why, why));
+        assertThat(propose(left, register("lost")))
+                .isEqualTo(new ProposeResult.NoQuorum(why, ProposeResult.Fate.NEVER_SENT));
+
+        stores.start("n2");
+        assertThat(eventually(empty, register("after")).seq()).isEqualTo(2);
+    }
 }

@@ -109,15 +109,21 @@ final class Processes implements AutoCloseable {
     }
 
     /** The status that a member reports. */
-    record Status(String state, String role, long seq, long term, long snapshotIndex) {
+    record Status(String state, String role, long seq, long term, long snapshotIndex, long appliedIndex) {
         static Status of(String said) {
             String[] words = said.split(" ", -1);
             return new Status(
-                    words[0], words[1], Long.parseLong(words[2]), Long.parseLong(words[3]), Long.parseLong(words[4]));
+                    words[0],
+                    words[1],
+                    Long.parseLong(words[2]),
+                    Long.parseLong(words[3]),
+                    Long.parseLong(words[4]),
+                    Long.parseLong(words[5]));
         }
 
+        /** The vote of a member counts only after its first log entry. */
         boolean isRunning() {
-            return state.equals("RUNNING");
+            return state.equals("RUNNING") && appliedIndex >= 0;
         }
 
         boolean leads() {

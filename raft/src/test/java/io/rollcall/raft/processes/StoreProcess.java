@@ -147,7 +147,8 @@ final class StoreProcess {
 
     private String status() {
         StoreStatus now = store.status();
-        return now.state() + " " + now.role() + " " + now.seq() + " " + now.term() + " " + now.snapshotIndex();
+        return now.state() + " " + now.role() + " " + now.seq() + " " + now.term() + " " + now.snapshotIndex() + " "
+                + now.appliedIndex();
     }
 
     private String held(String id) {

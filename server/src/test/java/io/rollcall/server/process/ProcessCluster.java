@@ -125,6 +125,10 @@ public final class ProcessCluster implements AutoCloseable {
             awaitWhole();
             if (members.isPresent()) {
                 awaitLeader();
+                // The vote of a member counts only after its first log entry.
+                nodes.forEach(node -> Eventually.until(
+                        node + " has a log entry",
+                        () -> node.raft().path("appliedIndex").asLong(-1) >= 0));
             }
             return this;
         } catch (RuntimeException | Error failed) {
