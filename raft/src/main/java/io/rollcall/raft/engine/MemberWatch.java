@@ -70,6 +70,7 @@ public final class MemberWatch {
 
         private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
         private long askedAtNanos;
+        private boolean isLate;
     }
 
     /** Called once a second. Never blocks. */
@@ -89,7 +90,8 @@ public final class MemberWatch {
         watched.keySet().retainAll(others);
         for (RaftPeerId id : others) {
             Watched member = watched.computeIfAbsent(id, isNew -> new Watched());
-            if (member.question.isDone()) {
+            member.isLate = !member.question.isDone();
+            if (!member.isLate) {
                 member.askedAtNanos = nowNanos;
                 member.question = ask(id, member);
             } else if (nowNanos - member.askedAtNanos >= SILENCE.toNanos()) {
@@ -101,6 +103,12 @@ public final class MemberWatch {
                 }
             }
         }
+    }
+
+    /** Whether the member still owed an answer at the last check. Only the loop may call. */
+    public boolean isLate(RaftPeerId id) {
+        Watched member = watched.get(id);
+        return member != null && member.isLate;
     }
 
     private CompletableFuture<?> ask(RaftPeerId id, Watched member) {

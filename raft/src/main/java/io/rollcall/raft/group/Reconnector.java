@@ -60,8 +60,14 @@ public final class Reconnector implements AutoCloseable {
         GroupState group = running.group();
         checksWithoutLeader = group.isOpen() && group.leaderId().isEmpty() ? checksWithoutLeader + 1 : 0;
         var silent = group.silentFor(SILENCE);
-        if (group.leaderId().isPresent() || checksWithoutLeader >= CHECKS_WITHOUT_LEADER) {
+        if (group.leaderId().isPresent()) {
             silent.forEach(one -> renewForLog(running, one));
+        } else if (checksWithoutLeader >= CHECKS_WITHOUT_LEADER) {
+            // Closing a connection that works would lose the votes and questions that are on their way.
+            silent.stream()
+                    .filter(one ->
+                            running.members().isLate(one) || running.rpc().isOlder(one))
+                    .forEach(one -> renewForLog(running, one));
         }
         Map<RaftPeerId, Long> lagging = group.lagging();
         lagging.keySet().removeIf(one -> silent.contains(one) || !running.rpc().isOlder(one));

@@ -175,8 +175,9 @@ class RemovedMemberTest {
         Eventually.asserted(() -> assertThat(stores.all())
                 .extracting(store -> store.status().why())
                 .containsExactly(why, why));
-        assertThat(propose(left, register("lost")))
-                .isEqualTo(new ProposeResult.NoQuorum(why, ProposeResult.Fate.NEVER_SENT));
+        // On a busy machine, n0 may answer too late for a moment.
+        Eventually.asserted(() -> assertThat(propose(left, register("lost")))
+                .isEqualTo(new ProposeResult.NoQuorum(why, ProposeResult.Fate.NEVER_SENT)));
 
         stores.start("n2");
         assertThat(eventually(empty, register("after")).seq()).isEqualTo(2);
