@@ -87,6 +87,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     /** Replaces the node's own report of its cluster. */
     public volatile @Nullable ClusterReport cluster;
 
+    private volatile boolean isPaused;
+
     /** How a node differs from the usual one. */
     public static final class Setup {
         private final Map<String, String> settings;
@@ -358,13 +360,20 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         time.pass(duration);
     }
 
-    /** Stops all loops of this node while the clock goes on. Its ports still answer, so the test must not use them. */
+    /**
+     * Stops all loops of this node while the clock goes on. The requests of its peers time out. Its ports still
+     * answer, so the test must not use them.
+     */
     public void pause() {
+        isPaused = true;
+        time.pausedNodes.add(url());
         ((TestEnvironment) node.environment()).pause();
     }
 
     /** Runs all tasks and timers that came due in the pause. */
     public void resume() {
+        isPaused = false;
+        time.pausedNodes.remove(url());
         ((TestEnvironment) node.environment()).resume();
     }
 
@@ -445,6 +454,10 @@ public class LocalNode implements HttpTarget, AutoCloseable {
 
     @Override
     public void close() {
+        // After a failed test, the stop would wait minutes for the paused loops.
+        if (isPaused) {
+            resume();
+        }
         node.close();
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
+import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import java.time.Duration;
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 
 /** An environment in virtual time. */
 final class TestEnvironment extends PatientEnvironment {
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
+    private static final PeerReply TIMED_OUT =
+            new PeerReply.Failed("it is paused", PeerReply.Cause.ANSWER_TIMEOUT, PeerReply.Loss.SILENT);
+
     private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
     /** Releases the clock for each request that has no answer yet. */
     private final Set<Runnable> requests = ConcurrentHashMap.newKeySet();
@@ -143,8 +148,14 @@ final class TestEnvironment extends PatientEnvironment {
         if (simulation != null) {
             return simulation.network;
         }
-        return (to, kind, request, whenDone) ->
+        Loop timeouts = loop("peer-timeouts");
+        return (to, kind, request, whenDone) -> {
+            if (time.pausedNodes.contains(to.address())) {
+                timeouts.after(PEER_TIMEOUT, () -> whenDone.accept(TIMED_OUT));
+            } else {
                 http.send(to, kind, request, holding(to.address() + PeerHeaders.BASE + kind.path(), whenDone));
+            }
+        };
     }
 
     @Override

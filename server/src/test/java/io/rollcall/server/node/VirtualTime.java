@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -47,6 +49,9 @@ public final class VirtualTime implements InstantSource {
     private final AtomicLong numbers = new AtomicLong();
     /** Tasks that wait or run, and requests to other servers that have no answer yet. */
     private final AtomicInteger busy = new AtomicInteger();
+
+    /** The URLs of the nodes that a test has paused. */
+    final Set<String> pausedNodes = ConcurrentHashMap.newKeySet();
 
     private final Instant start;
     private volatile long nanos;
