@@ -16,8 +16,8 @@ public record ConfigClient(String address, String dataId, String group, boolean 
     public String advice() {
         return dubbo
                 ? "Add use-as-config-center=false and use-as-metadata-center=false to dubbo.registry.address."
-                        + " A consumer that discovers applications also needs provided-by; see docs/nacos.md."
+                        + " A consumer that discovers applications also needs provided-by; see docs/nacos-configuration.md."
                 : "Set spring.cloud.nacos.config.server-addr, or the address of the client's ConfigService, to a Nacos"
-                        + " server, or remove the nacos: import; see docs/nacos.md.";
+                        + " server, or remove the nacos: import; see docs/nacos-configuration.md.";
     }
 }

@@ -9,6 +9,7 @@ import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.registry.view.changes.FailedOver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,9 @@ final class RemoteRules {
         for (RemoteReport remote : remotes) {
             Long read = remote.readMillisAgo();
             String copy = "Node " + node + " lists " + instances(remote.instances()) + " of remote " + remote.name()
-                    + (read == null ? ", which it has not read yet" : ", read " + read / 1_000 + " s ago");
+                    + (read == null
+                            ? ", which it has not read yet"
+                            : ", read " + Words.time(Duration.ofMillis(read)) + " ago");
             if (remote.failure() != null) {
                 found.add(Finding.problem(
                         ended(copy + ": " + remote.failure()),
