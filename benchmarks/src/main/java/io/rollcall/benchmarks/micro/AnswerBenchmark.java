@@ -3,7 +3,7 @@ package io.rollcall.benchmarks.micro;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.wire.EurekaJson;
-import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.view.Query;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

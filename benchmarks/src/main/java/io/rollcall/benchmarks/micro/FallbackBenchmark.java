@@ -4,7 +4,7 @@ import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.view.Query;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
@@ -52,7 +52,7 @@ public class FallbackBenchmark extends MicroBenchmark {
             node.register(laptop.stored(FLEET.instance(FLEET.size() - 1)));
         }
         node.outliveDeltas();
-        Set<Namespace> all = node.core().reader().namespaces().keySet();
+        Set<Namespace> all = node.core().reader().own().namespaces().keySet();
         all.forEach(node.core().reader()::source);
         System.out.printf("%nheap: %d KB with %d namespaces%n", (liveBytes() - empty) / 1_000, all.size());
     }

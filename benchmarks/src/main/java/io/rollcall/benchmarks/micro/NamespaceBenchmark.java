@@ -4,7 +4,7 @@ import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.registry.view.Answer;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.view.Query;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

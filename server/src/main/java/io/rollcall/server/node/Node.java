@@ -127,8 +127,9 @@ public final class Node implements NodeContext, AutoCloseable {
                 new Workers(config),
                 this,
                 config.get(Keys.ACCESS_FILE)
-                        .map(file ->
-                                AccessControl.open(file, config, environment, app -> reader().instances(app) != null))
+                        .map(file -> AccessControl.open(file, config, environment, app -> !reader().own()
+                                .instances(app)
+                                .isEmpty()))
                         .orElse(null));
 
         AccessControl access = http.access();

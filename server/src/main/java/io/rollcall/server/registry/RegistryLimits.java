@@ -116,14 +116,15 @@ record RegistryLimits(
 
     private @Nullable String tooMany(Namespace namespace) {
         Map<Namespace, Integer> proposed = entries.proposals().byNamespace();
-        if (max.perNamespace > 0 && reader.size(namespace) + proposed.getOrDefault(namespace, 0) >= max.perNamespace) {
+        if (max.perNamespace > 0
+                && reader.own().size(namespace) + proposed.getOrDefault(namespace, 0) >= max.perNamespace) {
             return "the namespace " + namespace + " holds " + max.perNamespace
                     + " instances, as many as limits.instances-per-namespace allows";
         }
-        if (reader.exists(namespace) || proposed.containsKey(namespace)) {
+        if (reader.own().exists(namespace) || proposed.containsKey(namespace)) {
             return null;
         }
-        Set<Namespace> all = new HashSet<>(reader.namespaces().keySet());
+        Set<Namespace> all = new HashSet<>(reader.own().namespaces().keySet());
         all.addAll(proposed.keySet());
         return all.size() > MAX_NAMESPACES
                 ? "the registry has " + MAX_NAMESPACES

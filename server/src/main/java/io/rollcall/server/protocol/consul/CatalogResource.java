@@ -172,7 +172,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
         if (isWithheld(query)) {
             return restarted();
         }
-        if (asked.mayMeanPublic(query.namespace()) && !node.reader().exists(query.namespace())) {
+        if (asked.mayMeanPublic(query.namespace()) && !node.reader().own().exists(query.namespace())) {
             throw ProblemException.badRequest("the namespace default has no instances. For Consul's default, name"
                     + " public or no namespace; for a namespace with this name, start the path with /ns/default");
         }

@@ -24,7 +24,7 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
 
     @Override
     public void read(MetricPage page) {
-        Map<Namespace, StatusCounts> namespaces = reader.namespaces();
+        Map<Namespace, StatusCounts> namespaces = reader.own().namespaces();
         StatusCounts persistent = entries.statuses();
         Metric instances = page.gauge("registry_instances", "Instances that clients see", "mode", "status");
         for (InstanceStatus status : InstanceStatus.values()) {
@@ -37,7 +37,7 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
         }
         page.gauge("registry_applications", "Applications that clients see")
                 .add(namespaces.keySet().stream()
-                        .mapToInt(reader::applicationCount)
+                        .mapToInt(reader.own()::applicationCount)
                         .sum());
         addNamespaces(page, namespaces);
         addFailovers(page);
@@ -57,8 +57,8 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
                         + " applications",
                 "application",
                 "status");
-        if (reader.applicationCount(Namespace.PUBLIC) <= MOST_APPLICATIONS) {
-            reader.counts().forEach((name, counts) -> addStatuses(byApplication, name, counts));
+        if (reader.own().applicationCount(Namespace.PUBLIC) <= MOST_APPLICATIONS) {
+            reader.own().counts().forEach((name, counts) -> addStatuses(byApplication, name, counts));
         }
     }
 

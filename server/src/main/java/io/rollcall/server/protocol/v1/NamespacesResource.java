@@ -23,10 +23,12 @@ public record NamespacesResource(RegistryReader reader) {
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true)
     public Response namespaces(@Context Request request) {
         Identity sender = Admission.identity(request.getRequest());
-        return Documents.response(new NamespacesDocument(reader.namespaces().keySet().stream()
+        return Documents.response(new NamespacesDocument(reader.own().namespaces().keySet().stream()
                 .filter(namespace -> sender == null || sender.mayRead(namespace))
                 .map(namespace -> new NamespacesDocument.Listed(
-                        namespace.name(), reader.applicationCount(namespace), reader.size(namespace)))
+                        namespace.name(),
+                        reader.own().applicationCount(namespace),
+                        reader.own().size(namespace)))
                 .toList()));
     }
 }

@@ -50,7 +50,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
         boolean showsAuthors = HistoryResource.showsAuthors(request);
         return JsonResponse.streamed(out -> {
             PinnedList<LiveInstance> instances =
-                    onlyOwn ? reader.pinnedOwnInstances(namespace, name) : reader.pinnedInstances(namespace, name);
+                    onlyOwn ? reader.own().pinnedInstances(namespace, name) : reader.pinnedInstances(namespace, name);
             List<ListedInstance> listed = new InstanceReport(registry, showsAuthors).of(instances);
             instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed)));
         });

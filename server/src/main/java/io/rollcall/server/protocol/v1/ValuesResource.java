@@ -96,13 +96,10 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
             LiveInstance named = registry.shown(namespace.key(app, id));
             return named == null ? List.of() : List.of(named);
         }
-        List<LiveInstance> listed = reader.instances(namespace.stored(app));
-        return listed == null
-                ? List.of()
-                : listed.stream()
-                        .map(each -> registry.shown(each.key()))
-                        .filter(Objects::nonNull)
-                        .toList();
+        return reader.own().instances(namespace.stored(app)).stream()
+                .map(each -> registry.shown(each.key()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** A refusal ends the request, and says how far it got. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -61,7 +60,7 @@ public final class Services {
     /** Whether {@link #source} can answer without a search of the namespace. */
     public boolean isReady(Namespace namespace, String name) {
         return reader.source(namespace, name) != null
-                || reader.size(namespace) == 0
+                || reader.applicationCount(namespace) == 0
                 || aliases.ready(namespace, reader.source(namespace)) != null;
     }
 
@@ -125,7 +124,7 @@ public final class Services {
 
     private Aliases index(Namespace namespace) {
         // Callers choose the namespace, so an empty one gets no entry in the cache.
-        return reader.size(namespace) == 0
+        return reader.applicationCount(namespace) == 0
                 ? new Aliases(Map.of(), 0)
                 : aliases.get(namespace, reader.source(namespace), grant -> search(namespace, grant));
     }
@@ -134,8 +133,7 @@ public final class Services {
         Map<String, Map<String, Set<String>>> ids = new HashMap<>();
         long bytes = ENTRY_BYTES;
         for (String application : reader.applications(namespace)) {
-            List<LiveInstance> instances = reader.instances(namespace.stored(application));
-            for (LiveInstance instance : Objects.requireNonNullElse(instances, List.<LiveInstance>of())) {
+            for (LiveInstance instance : reader.instances(namespace.stored(application))) {
                 for (String alias : aliasesOf(application, instance.encoded().vips())) {
                     long more = 2L
                             * (ENTRY_BYTES

@@ -3,6 +3,7 @@ package io.rollcall.server.registry.view;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Content;
 import io.rollcall.server.registry.format.Pieces;
 import java.io.IOException;

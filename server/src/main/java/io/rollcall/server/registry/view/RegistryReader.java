@@ -3,7 +3,6 @@ package io.rollcall.server.registry.view;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
@@ -15,6 +14,7 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.OutsideHeap;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
@@ -31,8 +31,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -41,14 +39,15 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers all reads of the registry. An answer is rendered once for each view, query and format, and cached until its
- * source is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it is
- * sent. Thread-safe.
+ * Answers all reads of the registry as callers see it, with what a namespace borrows. An answer is rendered once for each
+ * view, query and format, and cached until its source is replaced, so it is never stale. An answer for which the heap budget
+ * has no room is rendered while it is sent. Thread-safe.
  */
 public final class RegistryReader {
     private final ViewPublisher publisher;
     private final InstanceJson instances;
     private final ViewPins pins;
+    private final OwnInstances own;
     private final RegionUnions unions;
     private final AnswerRenderer renderer;
     private final Cache<Key, Rendered> answers;
@@ -87,6 +86,7 @@ public final class RegistryReader {
         this.cacheBytes = cacheBytes;
         this.unions = new RegionUnions(publisher);
         this.pins = new ViewPins(publisher);
+        this.own = new OwnInstances(publisher, pins);
         this.renderer = new AnswerRenderer(instances, pins);
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
@@ -239,19 +239,22 @@ public final class RegistryReader {
         return publisher.current(namespace).firstWithId(id);
     }
 
-    /** The own instances of an application, given by its stored name, sorted by id, or null if there are none. */
-    public @Nullable List<LiveInstance> instances(String application) {
-        ApplicationView view = own(Namespace.ofStored(application)).get(application);
-        return view == null ? null : view.instances();
+    public OwnInstances own() {
+        return own;
     }
 
     /**
-     * The same as readers see it, so the instances may be borrowed. Their keys are those of their origin, and must not be
-     * used for a write.
+     * The instances of an application, given by its stored name, sorted by id; empty if it has none. Borrowed ones have the
+     * keys of their origin, which must not be used for a write.
      */
-    public @Nullable List<LiveInstance> shownInstances(String application) {
+    public List<LiveInstance> instances(String application) {
+        return publisher.current(Namespace.ofStored(application)).instances(application);
+    }
+
+    /** The stored name of an application at its origin. It differs from the given one if the application is borrowed. */
+    public String nameAtOrigin(String application) {
         ApplicationView view = index(Namespace.ofStored(application)).get(application);
-        return view == null ? null : view.instances();
+        return view == null ? application : view.name();
     }
 
     /** The instance that a namespace lists under a stored key, if the namespace borrows or is that of a remote. */
@@ -269,33 +272,12 @@ public final class RegistryReader {
         return publisher.failovers();
     }
 
-    /** The own instances of an application, also those that a fallback hides, for a read that may wait for its client. */
-    public PinnedList<LiveInstance> pinnedOwnInstances(Namespace namespace, String application) {
-        ApplicationView view = own(namespace).get(namespace.stored(application));
-        return pins.of(view == null ? List.of() : view.instances(), shown -> shown);
-    }
-
     public Fallbacks fallbacks() {
         return publisher.fallbacks();
     }
 
-    private ApplicationIndex own(Namespace namespace) {
-        return publisher.own(namespace).applications();
-    }
-
     public ChangeFeed changes() {
         return publisher.changes();
-    }
-
-    /** The number of instances by status, for {@code public} and for each other namespace that has instances. */
-    public SortedMap<Namespace, StatusCounts> namespaces() {
-        SortedMap<Namespace, StatusCounts> counts = new TreeMap<>();
-        publisher.all().forEach((namespace, view) -> {
-            if (namespace.isPublic() || view.applications().size() > 0) {
-                counts.put(namespace, view.applications().counts());
-            }
-        });
-        return counts;
     }
 
     /** The sorted names of a namespace's applications, in upper case and without the namespace. */
@@ -306,7 +288,8 @@ public final class RegistryReader {
     /**
      * The instances of an application in any status, sorted by id; empty if it does not exist. The result is the same
      * object until the application changes, so callers can cache by its identity. It parses a few instances at a time
-     * while it is iterated, and must not be kept while a client is awaited. A caller that collects something for each instance needs a {@link #grant} first.
+     * while it is iterated, and must not be kept while a client is awaited. A caller that collects something for each
+     * instance needs a {@link #grant} first.
      *
      * @param application in any letter case
      */
@@ -410,25 +393,8 @@ public final class RegistryReader {
         }
     }
 
-    /** The number of instances of each application in {@code public}, by status. */
-    public SortedMap<String, StatusCounts> counts() {
-        SortedMap<String, StatusCounts> counts = new TreeMap<>();
-        own(Namespace.PUBLIC).all().forEach(application -> counts.put(application.name(), application.counts()));
-        return counts;
-    }
-
-    /** The number of instances in a namespace, without borrowed ones. */
-    public int size(Namespace namespace) {
-        return own(namespace).counts().total();
-    }
-
-    /** Whether a namespace has instances. Cheaper than {@link #size} while instances register. */
-    public boolean exists(Namespace namespace) {
-        return publisher.hasInstances(namespace);
-    }
-
     public int applicationCount(Namespace namespace) {
-        return own(namespace).size();
+        return index(namespace).size();
     }
 
     private ApplicationIndex index(Namespace namespace) {

@@ -78,7 +78,7 @@ class AllReadersTest {
             Eventually.until(() -> {
                 cluster.settle();
                 return cluster.members().stream()
-                        .allMatch(member -> member.local().node.reader().exists(new Namespace("west")));
+                        .allMatch(member -> member.local().node.reader().own().exists(new Namespace("west")));
             });
             pass(cluster, List.of(), 2 * VirtualNode.RESTART_GRACE_SECONDS);
             LocalNode east = cluster.members().get(0).local();

@@ -355,4 +355,22 @@ class DnsNamesTest {
         assertThat(DnsNode.values(orders, Section.ANSWER)).containsExactly("10.0.1.4");
         assertThat(above.getRcode()).isEqualTo(Rcode.NOERROR);
     }
+
+    @Test
+    void a_borrowed_application_keeps_its_virtual_address_and_its_nacos_group() {
+        try (DnsNode borrowing = new DnsNode("fallback=public=west")) {
+            borrowing.node.register(in("west", at("PAY@@ORDERS", "a", "10.0.2.1", 8001)));
+            borrowing.node.register(
+                    in("west", at("TILL-BLUE", "a", "10.0.2.2", 8001).withVips(new Vips("till", null))));
+            assertThat(borrowing.values("orders.pay.group.service.rollcall", Type.A))
+                    .containsExactly("10.0.2.1");
+
+            InstanceKey own = borrowing.node.register(
+                    at("TILL-BLUE", "b", "10.0.1.2", 8001).withVips(new Vips("till", null)));
+            assertThat(borrowing.values("till.service.rollcall", Type.A)).containsExactly("10.0.1.2");
+
+            borrowing.node.override(own, InstanceStatus.OUT_OF_SERVICE);
+            assertThat(borrowing.values("till.service.rollcall", Type.A)).containsExactly("10.0.2.2");
+        }
+    }
 }

@@ -46,6 +46,7 @@ class NacosClusterTest {
         return new NacosNode(LocalNode.with(
                         "nacos.port=0",
                         "name=" + name,
+                        "fallback=laptop=public",
                         "peers=file:" + folder.resolve("peers"),
                         "cluster-secret-file=" + RollcallProcess.secretFile(folder))
                 .on(time));
@@ -196,6 +197,19 @@ class NacosClusterTest {
     }
 
     @Test
+    void held_instances_are_also_unhealthy_in_a_namespace_that_borrows_them() {
+        register(a, 10, 19);
+        register(b, 20, 25);
+
+        passWithBeats(25, 18, 25);
+
+        String fleet = "?namespaceId=laptop&serviceName=fleet";
+        assertThat(healthy(b.json("/ns/instance/list" + fleet))).containsExactly(18, 19, 20, 21, 22, 23, 24, 25);
+        assertThat(b.json("/ns/instance" + fleet + "&ip=10.0.0.1&port=10").path("healthy"))
+                .hasToString("false");
+    }
+
+    @Test
     void a_held_instance_that_renews_again_is_healthy_again() {
         register(a, 10, 19);
         register(b, 20, 25);
@@ -212,7 +226,6 @@ class NacosClusterTest {
         register(a, 10, 16);
         register(b, 20, 28);
         a.pass(1);
-        time.expectNoAnswer(url -> url.startsWith(b.local.url()));
 
         b.local.pause();
         a.pass(25);
@@ -220,6 +233,5 @@ class NacosClusterTest {
         assertThat(a.local.registry.protection().held()).hasSize(7);
         assertThat(a.ids("FLEET")).hasSize(16);
         assertThat(healthy(a.json("/ns/instance/list?serviceName=fleet"))).containsAll(List.of(10, 16));
-        b.local.resume();
     }
 }

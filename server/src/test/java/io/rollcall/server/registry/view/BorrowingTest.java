@@ -105,8 +105,8 @@ class BorrowingTest {
         assertThat(publisher.current(new Namespace("dev-1"))).isSameAs(publisher.current(new Namespace("dev-2")));
         assertThat(reader.source(cart, "orders")).isNotNull().isSameAs(reader.source(new Namespace("dev-1"), "orders"));
         assertThat(reader.applications(cart)).containsExactly("CART", "ORDERS");
-        assertThat(reader.instances(cart.stored("orders"))).isNull();
-        assertThat(reader.size(cart)).isEqualTo(1);
+        assertThat(reader.own().instances(cart.stored("orders"))).isEmpty();
+        assertThat(reader.own().size(cart)).isEqualTo(1);
     }
 
     @Test

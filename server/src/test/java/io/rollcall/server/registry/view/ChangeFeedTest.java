@@ -74,9 +74,9 @@ class ChangeFeedTest {
                 .containsExactly("BILLING");
         assertThat(reader.endpoints(DEV, "orders")).isEmpty();
         assertThat(reader.endpoints(Namespace.PUBLIC, "DEV/BILLING")).isEmpty();
-        assertThat(reader.namespaces()).containsOnlyKeys(DEV, Namespace.PUBLIC);
+        assertThat(reader.own().namespaces()).containsOnlyKeys(DEV, Namespace.PUBLIC);
 
         publisher.changed(shown(DEV.stored("billing"), "b", InstanceStatus.UP).deleted(2));
-        assertThat(reader.namespaces()).containsOnlyKeys(Namespace.PUBLIC);
+        assertThat(reader.own().namespaces()).containsOnlyKeys(Namespace.PUBLIC);
     }
 }

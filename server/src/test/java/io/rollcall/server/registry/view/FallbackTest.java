@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
@@ -48,6 +49,24 @@ class FallbackTest {
             assertThat(node.json(path).toString()).as(path).contains("in-west").doesNotContain("in-east");
         }
         assertThat(node.json("/eureka/apps/ORDERS/in-west").toString()).contains("\"rollcall.origin\":\"west\"");
+    }
+
+    @Test
+    void the_catalog_finds_a_borrowed_instance_by_its_virtual_address() {
+        west.put(new RegisteredInstance(
+                LocalNode.instance("TILL-BLUE", "blue").withVips(new Vips("till", null)), Registration.NONE));
+
+        assertThat(node.json("/v1/catalog/service/till").findValuesAsText("ServiceID"))
+                .containsExactly("blue");
+    }
+
+    @Test
+    void a_namespace_is_in_trouble_only_for_its_own_applications() {
+        InstanceKey own = node.register("SHOP", "in-east");
+        assertThat(node.json("/page/namespaces").path("troubled")).isEmpty();
+
+        node.override(own, InstanceStatus.OUT_OF_SERVICE);
+        assertThat(node.json("/page/namespaces").path("troubled")).hasToString("[\"public\"]");
     }
 
     @Test

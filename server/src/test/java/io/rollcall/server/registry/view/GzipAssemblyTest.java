@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.format.WholeDocuments;

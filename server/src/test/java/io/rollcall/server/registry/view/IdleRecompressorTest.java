@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.WholeDocuments;

@@ -10,6 +10,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import java.time.Duration;
 import java.util.ArrayList;

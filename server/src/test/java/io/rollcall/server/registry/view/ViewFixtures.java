@@ -18,6 +18,7 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;

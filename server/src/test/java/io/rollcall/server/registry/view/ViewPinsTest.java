@@ -12,6 +12,7 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.testkit.Eventually;
 import java.io.ByteArrayOutputStream;

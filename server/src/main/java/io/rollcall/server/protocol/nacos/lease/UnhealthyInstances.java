@@ -76,7 +76,7 @@ public final class UnhealthyInstances {
                 .map(InstanceKey::app)
                 .collect(Collectors.toSet());
         for (String application : applications) {
-            List<LiveInstance> instances = Objects.requireNonNullElse(reader.instances(application), List.of());
+            List<LiveInstance> instances = reader.own().instances(application);
             Map<Boolean, List<LiveInstance>> byHeld =
                     instances.stream().collect(Collectors.partitioningBy(instance -> isHeld(instance, byNode)));
             List<LiveInstance> renewing = byHeld.getOrDefault(false, List.of()).stream()

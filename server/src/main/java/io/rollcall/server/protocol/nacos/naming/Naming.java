@@ -20,7 +20,6 @@ import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.RegistryReader;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +72,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
 
     /** The instances of a service, sorted by id. */
     List<LiveInstance> instances(Service service) {
-        return Objects.requireNonNullElse(reader.instances(service.stored()), List.of());
+        return reader.own().instances(service.stored());
     }
 
     /** The key of the named instance. If there is none, that of an instance at its address in another cluster. */

@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
@@ -104,7 +103,7 @@ public final class ServiceListings {
         // Read before the instances, so that a change which this answer misses gets no earlier time.
         long now = millis();
         RenderedHosts hosts = hosts(query.service());
-        Set<String> held = unhealthy.apply(query.service().stored());
+        Set<String> held = held(query.service());
         Set<String> clusters = Arrays.stream(query.clusters().split(",", -1))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
@@ -130,16 +129,18 @@ public final class ServiceListings {
         }
         String application = service.stored();
         RenderedHosts before = Objects.requireNonNullElse(mapped.last(application), RenderedHosts.NONE);
-        return mapped.get(application, source, grant -> {
-            List<LiveInstance> instances = reader.shownInstances(application);
-            return instances == null ? RenderedHosts.NONE : before.changedTo(instances, grant);
-        });
+        return mapped.get(application, source, grant -> before.changedTo(reader.instances(application), grant));
+    }
+
+    /** Self-preservation holds a borrowed instance in the namespace of its origin. */
+    private Set<String> held(Service service) {
+        return unhealthy.apply(reader.nameAtOrigin(service.stored()));
     }
 
     /** Finds an instance by address and cluster, also one that is out of service. */
     public Optional<NacosInstance> find(Service service, NacosInstance wanted) {
         requireKnown(service);
-        Set<String> held = unhealthy.apply(service.stored());
+        Set<String> held = held(service);
         for (Endpoint endpoint :
                 reader.endpoints(service.namespace(), service.name().vip())) {
             Optional<NacosInstance> found = endpoint.destination().address().equals(wanted.ip())
@@ -155,7 +156,7 @@ public final class ServiceListings {
     /** Counts the instances of a service, and renders the result under a grant. */
     public <T> T summary(Service service, Function<Summary, T> render) {
         requireKnown(service);
-        Set<String> held = unhealthy.apply(service.stored());
+        Set<String> held = held(service);
         Collection<RenderedHost> hosts = hosts(service).select(host -> true, held);
         try (Grant grant = reader.grant()) {
             SortedSet<String> clusters = new TreeSet<>();
@@ -219,7 +220,7 @@ public final class ServiceListings {
     /** Lists {@code public} and the namespaces that have instances, and renders them under a grant. */
     public <T> T namespaces(Function<Set<Namespace>, T> render) {
         requireGraceOver();
-        Set<Namespace> all = reader.namespaces().keySet();
+        Set<Namespace> all = reader.own().namespaces().keySet();
         try (Grant grant = reader.grant()) {
             grant.take(all.stream()
                     .mapToLong(each -> ENTRY_BYTES
@@ -236,7 +237,7 @@ public final class ServiceListings {
     }
 
     private @Nullable String vip(Namespace namespace, String application) {
-        var instances = reader.shownInstances(namespace.stored(application));
-        return instances == null ? null : instances.get(0).encoded().vips();
+        var instances = reader.instances(namespace.stored(application));
+        return instances.isEmpty() ? null : instances.get(0).encoded().vips();
     }
 }

@@ -33,8 +33,7 @@ record NodeCallers(List<Client> callers, Map<String, List<String>> wholeList, bo
     static NodeCallers find(String node, String application, CallerTable known, RegistryReader reader) {
         String name = Namespace.shown(application);
         Set<String> aliases = new HashSet<>();
-        for (LiveInstance instance :
-                Objects.requireNonNullElse(reader.shownInstances(application), List.<LiveInstance>of())) {
+        for (LiveInstance instance : reader.instances(application)) {
             aliases.addAll(Services.aliasesOf(name, instance.encoded().vips()));
             aliases.addAll(Services.aliasesOf(name, instance.encoded().secureVips()));
         }
@@ -78,8 +77,8 @@ record NodeCallers(List<Client> callers, Map<String, List<String>> wholeList, bo
         if (read.equals(origin) || !reader.fallbacks().shows(read, origin)) {
             return read.equals(origin);
         }
-        List<LiveInstance> shown = reader.shownInstances(read.stored(Namespace.shown(application)));
-        return shown == null || origin.contains(shown.get(0).key());
+        List<LiveInstance> shown = reader.instances(read.stored(Namespace.shown(application)));
+        return shown.isEmpty() || origin.contains(shown.get(0).key());
     }
 
     /** Equal for clients that share a row. */

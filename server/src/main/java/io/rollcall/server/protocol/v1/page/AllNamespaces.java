@@ -9,7 +9,6 @@ import io.rollcall.server.protocol.v1.why.OtherPlaces;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -37,7 +36,7 @@ record AllNamespaces(NodeContext node) {
                 .flatMap(keys -> keys)
                 .map(key -> Namespace.of(key).name())
                 .collect(Collectors.toCollection(TreeSet::new));
-        node.reader().namespaces().forEach((namespace, counts) -> {
+        node.reader().own().namespaces().forEach((namespace, counts) -> {
             if (counts.of(InstanceStatus.DOWN) + counts.of(InstanceStatus.UNKNOWN) > 0
                     || applications(namespace).anyMatch(this::hasNoneUp)) {
                 troubled.add(namespace.name());
@@ -57,7 +56,9 @@ record AllNamespaces(NodeContext node) {
 
     /** Returns the stored names of the applications in the chosen namespaces. */
     Stream<String> applications(Predicate<Namespace> isChosen) {
-        return node.reader().namespaces().keySet().stream().filter(isChosen).flatMap(this::applications);
+        return node.reader().own().namespaces().keySet().stream()
+                .filter(isChosen)
+                .flatMap(this::applications);
     }
 
     /** Returns the first applications that have instances with all these words in their name and id. */
@@ -79,10 +80,10 @@ record AllNamespaces(NodeContext node) {
     }
 
     private Stream<String> applications(Namespace namespace) {
-        return node.reader().applications(namespace).stream().map(namespace::stored);
+        return node.reader().own().applications(namespace).stream().map(namespace::stored);
     }
 
     private List<LiveInstance> instances(String app) {
-        return Objects.requireNonNullElse(node.reader().instances(app), List.of());
+        return node.reader().own().instances(app);
     }
 }

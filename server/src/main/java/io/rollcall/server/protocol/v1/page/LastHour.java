@@ -66,7 +66,7 @@ final class LastHour {
     private void sample() {
         loop.after(STEP, this::sample);
         ReplicationCounters counters = node.core().replica().counters();
-        Map<Namespace, StatusCounts> namespaces = node.reader().namespaces();
+        Map<Namespace, StatusCounts> namespaces = node.reader().own().namespaces();
         Totals now = new Totals(
                 node.environment().wall().millis(),
                 loop.nanos(),

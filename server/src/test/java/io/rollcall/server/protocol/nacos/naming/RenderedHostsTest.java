@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -28,7 +27,7 @@ class RenderedHostsTest {
 
     private static RenderedHosts changed(RenderedHosts before, String app) {
         try (Grant grant = new Grant(NODE.budget)) {
-            return before.changedTo(requireNonNull(NODE.node.reader().instances(app)), grant);
+            return before.changedTo(NODE.node.reader().instances(app), grant);
         }
     }
 

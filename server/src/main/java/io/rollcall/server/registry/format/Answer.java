@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.format;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,11 +14,11 @@ public interface Answer {
     final class Whole implements Answer {
         private final ByteBuffer bytes;
 
-        Whole(ByteBuffer bytes) {
+        public Whole(ByteBuffer bytes) {
             this.bytes = bytes;
         }
 
-        static Whole of(byte[] bytes) {
+        public static Whole of(byte[] bytes) {
             return new Whole(ByteBuffer.wrap(bytes));
         }
 

@@ -1,0 +1,74 @@
+package io.rollcall.server.registry.view;
+
+import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.memory.PinnedList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The instances of each namespace without what it borrows, for writes, limits, metrics and diagnosis. Answers to callers
+ * must come from the {@link RegistryReader}, or they miss a fallback. Thread-safe.
+ */
+public final class OwnInstances {
+    private final ViewPublisher publisher;
+    private final ViewPins pins;
+
+    OwnInstances(ViewPublisher publisher, ViewPins pins) {
+        this.publisher = publisher;
+        this.pins = pins;
+    }
+
+    /** The instances of an application, given by its stored name, sorted by id; empty if it has none. */
+    public List<LiveInstance> instances(String application) {
+        return publisher.own(Namespace.ofStored(application)).instances(application);
+    }
+
+    /** The same for a read that may wait for its client. */
+    public PinnedList<LiveInstance> pinnedInstances(Namespace namespace, String application) {
+        return pins.of(instances(namespace.stored(application)), shown -> shown);
+    }
+
+    /** The sorted names of a namespace's applications, in upper case and without the namespace. */
+    public List<String> applications(Namespace namespace) {
+        return index(namespace).names().stream().sorted().toList();
+    }
+
+    public int applicationCount(Namespace namespace) {
+        return index(namespace).size();
+    }
+
+    /** The number of instances in a namespace. */
+    public int size(Namespace namespace) {
+        return index(namespace).counts().total();
+    }
+
+    /** Whether a namespace has instances. Cheaper than {@link #size} while instances register. */
+    public boolean exists(Namespace namespace) {
+        return publisher.hasInstances(namespace);
+    }
+
+    /** The number of instances by status, for {@code public} and for each other namespace that has instances. */
+    public SortedMap<Namespace, StatusCounts> namespaces() {
+        SortedMap<Namespace, StatusCounts> counts = new TreeMap<>();
+        publisher.all().forEach((namespace, view) -> {
+            if (namespace.isPublic() || view.applications().size() > 0) {
+                counts.put(namespace, view.applications().counts());
+            }
+        });
+        return counts;
+    }
+
+    /** The number of instances of each application in {@code public}, by status. */
+    public SortedMap<String, StatusCounts> counts() {
+        SortedMap<String, StatusCounts> counts = new TreeMap<>();
+        index(Namespace.PUBLIC).all().forEach(application -> counts.put(application.name(), application.counts()));
+        return counts;
+    }
+
+    private ApplicationIndex index(Namespace namespace) {
+        return publisher.own(namespace).applications();
+    }
+}
