@@ -39,9 +39,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers all reads of the registry as callers see it, with what a namespace borrows. An answer is rendered once for each
- * view, query and format, and cached until its source is replaced, so it is never stale. An answer for which the heap budget
- * has no room is rendered while it is sent. Thread-safe.
+ * Answers all reads of the registry. A namespace's answers include the applications that it borrows. An answer is rendered
+ * once for each view, query and format, and cached until its source is replaced, so it is never stale. An answer for which
+ * the heap budget has no room is rendered while it is sent. Thread-safe.
  */
 public final class RegistryReader {
     private final ViewPublisher publisher;
