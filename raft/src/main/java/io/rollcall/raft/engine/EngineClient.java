@@ -131,10 +131,13 @@ public final class EngineClient {
         }
     }
 
-    /** Asks another follower whether it has no connection from the leader. */
-    public CompletableFuture<Boolean> hasLost(RaftPeerId follower, RaftPeerId leader) {
-        Decoder<Boolean> hasLost = bytes -> RaftRpcReplyProto.parseFrom(bytes).getSuccess();
-        return call(follower, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), hasLost);
+    /** Asks another follower whether it has no connection from the leader, and no longer log than this member. */
+    public CompletableFuture<Boolean> wouldReplace(RaftPeerId follower, RaftPeerId leader) {
+        Decoder<Boolean> agrees = bytes -> {
+            RaftRpcReplyProto reply = RaftRpcReplyProto.parseFrom(bytes);
+            return reply.getSuccess() && reply.getCallId() <= rpc.nextIndex();
+        };
+        return call(follower, MemberCall.LEADER_LOST, leader.getRaftPeerIdProto(), agrees);
     }
 
     /** Asks another member whether its disk has room for writes. */

@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  * connection too. Without the majority, a firewall that refuses one follower would look the same. Any other failure, such
  * as a broken link, is left to {@link SilentLeader}. State belongs to the loop.
  *
+ * <p>A follower with a longer log does not count for the majority, because it would refuse its vote. The new term of a
+ * lost election would also cancel that follower's own turn.
+ *
  * @param loop may be blocked for a moment
  */
 record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
@@ -37,7 +40,7 @@ record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
             return;
         }
         // A pre-vote would not do: the others refuse it for an election timeout after the last heartbeat.
-        CompletableFuture<?> unused = lost.majority(voter -> client.hasLost(voter, lost.leader()))
+        CompletableFuture<?> unused = lost.majority(voter -> client.wouldReplace(voter, lost.leader()))
                 .thenAccept(agrees -> loop.execute(() -> {
                     if (agrees) {
                         loop.after(lost.waitForTurn(), () -> lost.challenge("has ended"));

@@ -12,7 +12,10 @@ public enum MemberCall {
     GROUP_INFO(7),
     SET_CONFIGURATION(8),
     TRANSFER_LEADERSHIP(9),
-    /** Asks a follower whether its connection from the leader has ended too. */
+    /**
+     * Asks a follower whether its connection from the leader has ended too. The answer's call id is the next index of the
+     * follower's log, or 0 from an older release.
+     */
     LEADER_LOST(10),
     /** Asks for the summary of the member's entries. */
     FINGERPRINT(11),

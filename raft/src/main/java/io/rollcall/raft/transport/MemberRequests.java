@@ -132,8 +132,12 @@ final class MemberRequests implements LinkPort.Requests {
             }
             case LEADER_LOST -> {
                 String leader = RaftPeerIdProto.parseFrom(body).getId().toStringUtf8();
-                boolean isLost = !rpc.isCalledBy(leader);
-                send(answer, RaftRpcReplyProto.newBuilder().setSuccess(isLost).build());
+                RaftRpcReplyProto.Builder reply = RaftRpcReplyProto.newBuilder().setSuccess(!rpc.isCalledBy(leader));
+                // Without a leader's name, the caller only wants a sign of life, which must not wait for the log's
+                // lock.
+                send(
+                        answer,
+                        reply.setCallId(leader.isEmpty() ? 0 : rpc.nextIndex()).build());
             }
             case WRITE -> write(from, RaftClientRequestProto.parseFrom(body), answer);
             case GROUP_LIST -> {

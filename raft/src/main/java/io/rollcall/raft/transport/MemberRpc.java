@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
@@ -147,9 +149,15 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
     }
 
     /** Whether the member has a connection to this one. */
-    boolean isCalledBy(String member) {
+    public boolean isCalledBy(String member) {
         LinkPort open = port;
         return open != null && open.isCalledBy(member);
+    }
+
+    /** The index after the last entry of this member's log; 0 if it has no group yet. */
+    public long nextIndex() throws IOException {
+        Iterator<RaftGroupId> groups = server.getGroupIds().iterator();
+        return groups.hasNext() ? server.getDivision(groups.next()).getRaftLog().getNextIndex() : 0;
     }
 
     /** Whether there is a connection to the member, or it has answered in the way of an older release. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.raft.RaftStore;
 import io.rollcall.raft.Stores;
+import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.EngineClient;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.StoreStatus.Role;
@@ -84,11 +85,49 @@ class LostLeaderTest {
                 loop.advance(LostLeader.PROBE_INTERVAL);
             }
 
-            assertThat(client.hasLost(RaftPeerId.valueOf("n2"), followed.leader())
+            assertThat(client.wouldReplace(RaftPeerId.valueOf("n2"), followed.leader())
                             .join())
                     .isFalse();
             committed(stores.get("n2"), register("after"));
             assertThat(stores.all()).allMatch(store -> store.status().term() == term);
+        }
+    }
+
+    @Test
+    void a_follower_that_lacks_entries_leaves_the_election_to_the_other() {
+        List<Member> members = stores.members();
+        // While this proxy accepts connections, n2 cannot tell that the leader has ended.
+        TcpProxy toLeader = new TcpProxy(members.get(0).port());
+        try (stores;
+                toLeader;
+                TcpProxy toLagging = new TcpProxy(members.get(1).port())) {
+            stores.election(NEVER).start("n1");
+            stores.start("n2", List.of(behind(toLeader, "n0"), members.get(1), members.get(2)));
+            stores.election(Duration.ofSeconds(2))
+                    .start("n0", List.of(members.get(0), behind(toLagging, "n1"), members.get(2)));
+            committed(stores.leader(), register("before"));
+            stores.all().forEach(store -> Stores.awaitSeq(store, 1));
+            Engine lagging = stores.get("n1").engine().orElseThrow();
+            Engine ahead = stores.get("n2").engine().orElseThrow();
+            toLagging.cut();
+            committed(stores.get("n2"), register("missed"));
+            stores.stop("n0");
+            Stores.await(() -> !ahead.rpc().isCalledBy("n0") && !lagging.rpc().isCalledBy("n0"));
+
+            assertThat(lagging.client()
+                            .wouldReplace(RaftPeerId.valueOf("n2"), RaftPeerId.valueOf("n0"))
+                            .join())
+                    .isFalse();
+
+            toLeader.close();
+            ManualLoop loop = new ManualLoop();
+            RaftStore next = stores.get("n2");
+            new LostLeader(loop, next::engine).disconnected("n0");
+            Stores.await(() -> {
+                loop.advance(Leadership.TURN);
+                return next.status().role() == Role.LEADER;
+            });
+            assertThat(committed(stores.leader(), register("after")).seq()).isEqualTo(3);
         }
     }
 
