@@ -66,9 +66,10 @@ class ClientWatchIT {
     @BeforeAll
     static void start(@TempDir Path folder) {
         network = new ProxyNetwork();
+        // The nodes must restart empty. A last list can have an instance that was cancelled just before a kill.
         cluster = new ProcessCluster(folder, network)
                 .persistent()
-                .with("sync.timeout=2m")
+                .with("sync.timeout=2m", "remember=false")
                 .start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
     }
