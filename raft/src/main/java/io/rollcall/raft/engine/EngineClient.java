@@ -131,7 +131,7 @@ public final class EngineClient {
         }
     }
 
-    /** Asks another follower whether it has no connection from the leader, and no longer log than this member. */
+    /** Asks another follower whether it has lost the leader. The result is false if its log is longer than ours. */
     public CompletableFuture<Boolean> wouldReplace(RaftPeerId follower, RaftPeerId leader) {
         Decoder<Boolean> agrees = bytes -> {
             RaftRpcReplyProto reply = RaftRpcReplyProto.parseFrom(bytes);

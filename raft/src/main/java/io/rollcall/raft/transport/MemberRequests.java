@@ -133,11 +133,9 @@ final class MemberRequests implements LinkPort.Requests {
             case LEADER_LOST -> {
                 String leader = RaftPeerIdProto.parseFrom(body).getId().toStringUtf8();
                 RaftRpcReplyProto.Builder reply = RaftRpcReplyProto.newBuilder().setSuccess(!rpc.isCalledBy(leader));
-                // Without a leader's name, the caller only wants a sign of life, which must not wait for the log's
-                // lock.
-                send(
-                        answer,
-                        reply.setCallId(leader.isEmpty() ? 0 : rpc.nextIndex()).build());
+                // A request without a name is a liveness probe, which must not wait for the log's lock.
+                long nextIndex = leader.isEmpty() ? 0 : rpc.nextIndex();
+                send(answer, reply.setCallId(nextIndex).build());
             }
             case WRITE -> write(from, RaftClientRequestProto.parseFrom(body), answer);
             case GROUP_LIST -> {

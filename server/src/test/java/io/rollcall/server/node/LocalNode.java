@@ -87,8 +87,6 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     /** Replaces the node's own report of its cluster. */
     public volatile @Nullable ClusterReport cluster;
 
-    private volatile boolean isPaused;
-
     /** How a node differs from the usual one. */
     public static final class Setup {
         private final Map<String, String> settings;
@@ -365,14 +363,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
      * answer, so the test must not use them.
      */
     public void pause() {
-        isPaused = true;
         time.pausedNodes.add(url());
         ((TestEnvironment) node.environment()).pause();
     }
 
     /** Runs all tasks and timers that came due in the pause. */
     public void resume() {
-        isPaused = false;
         time.pausedNodes.remove(url());
         ((TestEnvironment) node.environment()).resume();
     }
@@ -455,7 +451,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     @Override
     public void close() {
         // After a failed test, the stop would wait minutes for the paused loops.
-        if (isPaused) {
+        if (time.pausedNodes.contains(url())) {
             resume();
         }
         node.close();
