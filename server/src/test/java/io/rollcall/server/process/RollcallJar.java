@@ -18,6 +18,7 @@ public enum RollcallJar {
     FIRST("703d07b"),
     SECOND("80f284d7"),
     THIRD("d8c23127"),
+    FOURTH("a1d8fab2"),
     CURRENT("");
 
     private final String commit;
