@@ -15,8 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether all watchers of all nodes have received a change.
@@ -71,8 +73,23 @@ public final class DeliveryTracker {
         DeliveryQuery query = new DeliveryQuery(numbers.incrementAndGet(), source.ownWrites(), raft, namespace);
         CompletableFuture<Report> report = new CompletableFuture<>();
         long until = loop.nanos() + atMost.toNanos();
-        loop.execute(() -> ask(query, until, report));
+        loop.execute(() -> afterOwnCheck(query, () -> ask(query, until, report)));
         return report;
+    }
+
+    /** Runs the task once this node's check has ended, or after one interval. A single node then needs only one query. */
+    private void afterOwnCheck(DeliveryQuery query, Runnable task) {
+        AtomicBoolean begun = new AtomicBoolean();
+        Runnable once = () -> {
+            if (!begun.getAndSet(true)) {
+                task.run();
+            }
+        };
+        loop.after(QUERY_INTERVAL, once);
+        CompletableFuture<Delivery> check = check(query);
+        if (check != null) {
+            var unused = check.thenRun(() -> loop.execute(once));
+        }
     }
 
     private void ask(DeliveryQuery query, long until, CompletableFuture<Report> report) {
@@ -108,9 +125,7 @@ public final class DeliveryTracker {
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
         Pollers.Polling polling = hub.pollers().count();
-        CompletableFuture<Delivery> check = source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
-                : checks.getIfPresent(query.number());
+        CompletableFuture<Delivery> check = check(query);
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;
         int behind = audiences.stream().mapToInt(Audience::watchers).sum();
@@ -121,5 +136,12 @@ public final class DeliveryTracker {
             behind = result == null ? behind : result.behind();
         }
         return new Watching(state, watchers, behind, polling.addresses(), polling.slowest());
+    }
+
+    /** Returns the check for a query, and starts it if necessary; null while this node lacks the change. */
+    private @Nullable CompletableFuture<Delivery> check(DeliveryQuery query) {
+        return source.mayBeRead() && source.includes(query.upTo(), query.raft())
+                ? checks.get(query.number(), unused -> whenDelivered(query.namespace()))
+                : checks.getIfPresent(query.number());
     }
 }
