@@ -139,6 +139,39 @@ class ArchitectureTest {
         });
     }
 
+    /** All other tests of the first level connect their nodes with {@code VirtualCluster}. */
+    @Test
+    void only_tests_of_the_peers_http_tls_and_handshake_reach_peers_over_sockets() throws IOException {
+        Pattern namesPeers = Pattern.compile("\"peers=(?!\"[)])|(?<!contains[(])\"peers\",");
+        Pattern systemLevel = Pattern.compile("(?m)^@Tag[(]\"system|class \\w+IT |[.]inRealTime[(]");
+        List<String> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String source = Files.readString(file);
+                if (source.contains("LocalNode")
+                        && !file.endsWith("ArchitectureTest.java")
+                        && namesPeers.matcher(source).find()
+                        && !systemLevel.matcher(source).find()) {
+                    found.add(file.getFileName().toString());
+                }
+            }
+        }
+        assertThat(found)
+                .containsExactlyInAnyOrder(
+                        // The fixture itself, whose addresses lead into the network in memory.
+                        "VirtualNode.java",
+                        // HTTP: path prefixes, broken answers and status 503.
+                        "ContextPathTest.java",
+                        "OddCluster.java",
+                        "ReadinessTest.java",
+                        // TLS.
+                        "ClusterOverTlsTest.java",
+                        // The handshake: wrong secrets, and nodes with an access file.
+                        "ClusterTest.java",
+                        "PeerCheckTest.java",
+                        "SecuredNodesTest.java");
+    }
+
     @Test
     void all_modules_are_looked_at() {
         assertThat(CODE.contain("io.rollcall.client.loop.ThreadLoop")).isTrue();

@@ -30,6 +30,7 @@ import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.view.IdleRecompressor;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
 import java.net.BindException;
 import java.time.Duration;
@@ -98,6 +99,7 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.random(),
                         entryLoop,
                         watchLoop,
+                        environment.watchInterval(WatchHub.ROUND_INTERVAL),
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);

@@ -68,6 +68,11 @@ public interface Environment extends AutoCloseable {
         return usual;
     }
 
+    /** Returns the shortest time between two rounds of changes for watchers, given the usual one. */
+    default Duration watchInterval(Duration usual) {
+        return usual;
+    }
+
     /** Returns the transport to the other nodes, given the real one. */
     default PeerTransport peerTransport(PeerTransport http) {
         return http;

@@ -46,6 +46,7 @@ public record RegistryCore(
      * Clocks, random numbers, threads and memory.
      *
      * @param random must not be predictable
+     * @param watchInterval the shortest time between two rounds of changes for watchers
      * @param heapBytes the size to which the heap may grow
      */
     public record Inputs(
@@ -54,10 +55,18 @@ public record RegistryCore(
             RandomGenerator random,
             Loop entryLoop,
             Loop watchLoop,
+            Duration watchInterval,
             long heapBytes) {
         /** With the heap of this process. */
         public Inputs(InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
-            this(wall, nanos, random, entryLoop, watchLoop, Runtime.getRuntime().maxMemory());
+            this(
+                    wall,
+                    nanos,
+                    random,
+                    entryLoop,
+                    watchLoop,
+                    WatchHub.ROUND_INTERVAL,
+                    Runtime.getRuntime().maxMemory());
         }
     }
 
@@ -105,7 +114,8 @@ public record RegistryCore(
         registry.permissions().protectCopies(publisher::isCopy);
         WatchSource source = new WatchSource(publisher, reader.pins(), replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
-        WatchHub watches = new WatchHub(source, reader::entity, env.watchLoop, env.wall, config, callers);
+        WatchHub watches =
+                new WatchHub(source, reader::entity, env.watchLoop, env.watchInterval, env.wall, config, callers);
         return new RegistryCore(registry, replica, entries, publisher, reader, source, watches, budget);
     }
 

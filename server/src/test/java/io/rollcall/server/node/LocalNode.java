@@ -87,6 +87,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     /** Replaces the node's own report of its cluster. */
     public volatile @Nullable ClusterReport cluster;
 
+    private volatile boolean isPaused;
+
     /** How a node differs from the usual one. */
     public static final class Setup {
         private final Map<String, String> settings;
@@ -97,7 +99,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         private HttpTuning tuning = PATIENT;
         private boolean inRealTime;
         private boolean onDisk;
-        private boolean onlyVirtualTime;
+
         private TestEnvironment.@Nullable Simulation simulation;
 
         private Setup(Map<String, String> settings) {
@@ -149,14 +151,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
             return this;
         }
 
-        /** Lets watches get a change only when the test moves the clock. */
-        public Setup onlyVirtualTime() {
-            onlyVirtualTime = true;
-            return this;
-        }
-
         /** Sends the messages for peers into a simulated network, and takes all random numbers from the seed. */
-        public Setup simulated(PeerTransport network, long seed) {
+        Setup simulated(PeerTransport network, long seed) {
             simulation = new TestEnvironment.Simulation(network, new Random(seed));
             return this;
         }
@@ -198,12 +194,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         PatientEnvironment environment = setup.inRealTime
                 ? new PatientEnvironment(setup.tuning)
                 : new TestEnvironment(
-                        time,
-                        setup.heapBytes,
-                        setup.tuning,
-                        setup.onDisk ? null : store,
-                        setup.onlyVirtualTime,
-                        setup.simulation);
+                        time, setup.heapBytes, setup.tuning, setup.onDisk ? null : store, setup.simulation);
+
         resolver = environment.dns();
         node = new Node(
                 Config.resolve(Features.keys(features), Optional.empty(), Map.of(), settings), environment, features);
@@ -308,6 +300,10 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         return registry.get(new InstanceKey(app, id));
     }
 
+    public boolean isReadyAndLinked() {
+        return node.notReadyBecause().isEmpty() && node.report().missing().isEmpty();
+    }
+
     public int port() {
         return node.port();
     }
@@ -359,17 +355,17 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     }
 
     /**
-     * Stops all loops of this node while the clock goes on. The requests of its peers time out. Its ports still
-     * answer, so the test must not use them.
+     * Stops all loops of this node while the clock goes on. Its ports still answer. In a cluster, use
+     * {@link VirtualNode#pause}.
      */
     public void pause() {
-        time.pausedNodes.add(url());
+        isPaused = true;
         ((TestEnvironment) node.environment()).pause();
     }
 
     /** Runs all tasks and timers that came due in the pause. */
     public void resume() {
-        time.pausedNodes.remove(url());
+        isPaused = false;
         ((TestEnvironment) node.environment()).resume();
     }
 
@@ -451,9 +447,10 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     @Override
     public void close() {
         // After a failed test, the stop would wait minutes for the paused loops.
-        if (time.pausedNodes.contains(url())) {
+        if (isPaused) {
             resume();
         }
         node.close();
+        time.throwFailures();
     }
 }

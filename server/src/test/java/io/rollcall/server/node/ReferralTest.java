@@ -3,22 +3,17 @@ package io.rollcall.server.node;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.nacos.NacosPart;
 import io.rollcall.server.protocol.v1.WatchReader;
-import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.server.registry.persistent.MemoryStore.Fault;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,35 +30,18 @@ class ReferralTest {
             "/v1/health/service/db",
             "/api/v1/instances/DB/db-1");
 
-    @TempDir
-    Path folder = Path.of(".");
+    @AutoClose
+    private final VirtualCluster cluster;
 
-    private final VirtualTime time = new VirtualTime();
-    private final Map<String, Integer> ports = Map.of("a", Ports.free(), "b", Ports.free());
-    private final List<LocalNode> started = new ArrayList<>();
+    private final VirtualTime time;
 
-    @AfterEach
-    void stopNodes() {
-        started.forEach(LocalNode::close);
+    ReferralTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 2).set("consul.enabled=true", "nacos.port=0", "sync.timeout=5s");
+        time = cluster.time;
     }
 
     private LocalNode start(String name, Fault fault) {
-        MemoryStore store = new MemoryStore(name, time);
-        store.simulate(fault);
-        LocalNode node = LocalNode.with(
-                        "name=" + name,
-                        "port=" + ports.get(name),
-                        "consul.enabled=true",
-                        "nacos.port=0",
-                        "sync.timeout=5s",
-                        "raft.members=a@127.0.0.1:1,b@127.0.0.1:2",
-                        "peers=http://127.0.0.1:" + ports.get("a") + ",http://127.0.0.1:" + ports.get("b"),
-                        "cluster-secret-file=" + RollcallProcess.secretFile(folder))
-                .on(time)
-                .store(store)
-                .start();
-        started.add(node);
-        return node;
+        return cluster.member(name).startWithOwnStore(fault);
     }
 
     private LocalNode startHealthy() {

@@ -5,7 +5,6 @@ import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;
 import io.rollcall.replication.eureka.EurekaTransport;
 import io.rollcall.replication.peer.PeerAddress;
-import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.peer.PeerTransport;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import java.time.Duration;
@@ -18,20 +17,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An environment in virtual time. */
 final class TestEnvironment extends PatientEnvironment {
-    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
-    private static final PeerReply TIMED_OUT =
-            new PeerReply.Failed("it is paused", PeerReply.Cause.ANSWER_TIMEOUT, PeerReply.Loss.SILENT);
+    /** The pools that send requests. The clock waits for them, so that no request times out on a slow machine. */
+    private static final Pattern SENDING_POOLS = Pattern.compile(".*-(io|dials|nacos)");
 
     private final Queue<Runnable> endings = new ConcurrentLinkedQueue<>();
     /** Releases the clock for each request that has no answer yet. */
@@ -42,7 +41,6 @@ final class TestEnvironment extends PatientEnvironment {
     /** Null for the Raft store on disk. */
     private final @Nullable PersistentStore store;
 
-    private final boolean onlyVirtualTime;
     private final @Nullable Simulation simulation;
     private final List<VirtualTime.VirtualLoop> loops = new CopyOnWriteArrayList<>();
     private volatile boolean closed;
@@ -55,13 +53,12 @@ final class TestEnvironment extends PatientEnvironment {
             long heapBytes,
             HttpTuning tuning,
             @Nullable PersistentStore store,
-            boolean onlyVirtualTime,
             @Nullable Simulation simulation) {
         super(tuning);
         this.time = time;
         this.heapBytes = heapBytes;
         this.store = store;
-        this.onlyVirtualTime = onlyVirtualTime;
+
         this.simulation = simulation;
     }
 
@@ -98,49 +95,13 @@ final class TestEnvironment extends PatientEnvironment {
         VirtualTime.VirtualLoop loop = time.loop(name);
         loops.add(loop);
         endings.add(loop::close);
-        return name.equals("watches") && !onlyVirtualTime
-                ? new PacedLoop(loop, super.loop("watch-timers"), new AtomicLong())
-                : loop;
+        return loop;
     }
 
-    /**
-     * The loop of the watches. Its short timers also run in real time, so changes arrive without a move of the clock. Its
-     * clock skips only the pauses between rounds, so nothing times out unless a test lets it.
-     */
-    private record PacedLoop(Loop virtual, Loop real, AtomicLong skippedNanos) implements Loop {
-        private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(2);
-        private static final Duration LONGEST_RETRY = Duration.ofMillis(250);
-
-        @Override
-        public long nanos() {
-            return virtual.nanos() + skippedNanos.get();
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            virtual.execute(task);
-        }
-
-        @Override
-        public Timer after(Duration delay, Runnable task) {
-            if (delay.compareTo(LONGEST_RETRY) > 0) {
-                return virtual.after(delay, task);
-            }
-            if (delay.compareTo(BETWEEN_ROUNDS) <= 0) {
-                skippedNanos.addAndGet(delay.toNanos());
-            }
-            AtomicBoolean done = new AtomicBoolean();
-            Runnable once = () -> {
-                if (!done.getAndSet(true)) {
-                    task.run();
-                }
-            };
-            List<Timer> timers = List.of(virtual.after(delay, once), real.after(delay, () -> virtual.execute(once)));
-            return () -> {
-                done.set(true);
-                timers.forEach(Timer::cancel);
-            };
-        }
+    /** Watchers get each change while the clock stands still. */
+    @Override
+    public Duration watchInterval(Duration usual) {
+        return Duration.ZERO;
     }
 
     @Override
@@ -148,14 +109,8 @@ final class TestEnvironment extends PatientEnvironment {
         if (simulation != null) {
             return simulation.network;
         }
-        Loop timeouts = loop("peer-timeouts");
-        return (to, kind, request, whenDone) -> {
-            if (time.pausedNodes.contains(to.address())) {
-                timeouts.after(PEER_TIMEOUT, () -> whenDone.accept(TIMED_OUT));
-            } else {
+        return (to, kind, request, whenDone) ->
                 http.send(to, kind, request, holding(to.address() + PeerHeaders.BASE + kind.path(), whenDone));
-            }
-        };
     }
 
     @Override
@@ -190,19 +145,33 @@ final class TestEnvironment extends PatientEnvironment {
         };
     }
 
-    /** The clock waits for the pools that send requests, because they also start the time-outs. */
     @Override
     public ExecutorService threads(String name, int count) {
-        if (!name.endsWith("-io")) {
-            return super.threads(name, count);
-        }
-        ExecutorService pool = new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>()) {
-            @Override
-            public void execute(Runnable task) {
-                Consumer<Runnable> held = holding(name, Runnable::run);
-                super.execute(() -> held.accept(task));
-            }
+        boolean stopsClock = SENDING_POOLS.matcher(name).matches();
+        ThreadFactory daemons = task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            return thread;
         };
+        ExecutorService pool =
+                new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons) {
+                    @Override
+                    public void execute(Runnable task) {
+                        Consumer<Runnable> runner = stopsClock ? holding(name, this::run) : this::run;
+                        super.execute(() -> runner.accept(task));
+                    }
+
+                    private void run(Runnable task) {
+                        try {
+                            task.run();
+                        } catch (RuntimeException | Error failure) {
+                            // After the node's stop, the JDK's HTTP client still tries to submit further tasks.
+                            if (!(isShutdown() && failure instanceof RejectedExecutionException)) {
+                                time.taskFailed(name, failure);
+                            }
+                        }
+                    }
+                };
         endings.add(pool::shutdown);
         return pool;
     }

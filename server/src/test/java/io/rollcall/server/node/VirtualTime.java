@@ -13,8 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,23 +23,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A clock that only a test moves, for one node or several. Their loops run tasks at once, as real loops do, and run
  * timers when {@link #pass} reaches them. One thread at a time moves the clock; all other methods are thread-safe.
+ *
+ * <p>A task that throws fails the test: the next {@link #pass} or {@link LocalNode#close} throws its failure.
  */
 public final class VirtualTime implements InstantSource {
     public static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
-    private static final Logger log = LoggerFactory.getLogger(VirtualTime.class);
-
     private static final long LONGEST_WAIT_MILLIS = 80_000;
 
-    private record Due(long atNanos, long number, VirtualLoop loop, Runnable task) {}
+    private record Due(long atNanos, long number, Duration delay, VirtualLoop loop, Runnable task) {}
 
     private final ConcurrentSkipListSet<Due> timers =
             new ConcurrentSkipListSet<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::number));
@@ -50,8 +45,8 @@ public final class VirtualTime implements InstantSource {
     /** Tasks that wait or run, and requests to other servers that have no answer yet. */
     private final AtomicInteger busy = new AtomicInteger();
 
-    /** The URLs of the nodes that a test has paused. */
-    final Set<String> pausedNodes = ConcurrentHashMap.newKeySet();
+    /** What tasks have thrown since the last {@link #throwFailures}. */
+    private final Queue<AssertionError> failures = new ConcurrentLinkedQueue<>();
 
     private final Instant start;
     private volatile long nanos;
@@ -89,28 +84,14 @@ public final class VirtualTime implements InstantSource {
     }
 
     /**
-     * Moves the clock in small steps until the condition holds. It stops before an ordinary lease ends, and then waits for
-     * the condition in real time.
+     * Moves the clock in small steps until the condition holds, and gives up before an ordinary lease ends. The condition
+     * must depend only on work that the clock waits for. For a client's socket, use {@link #pass} and then
+     * {@link Eventually}.
      */
     public void passUntil(String what, BooleanSupplier condition) {
-        pass(Duration.ZERO);
-        for (long waited = 0; !condition.getAsBoolean(); ) {
-            if (waited > LONGEST_WAIT_MILLIS) {
-                Eventually.until(what, condition::getAsBoolean);
-                return;
-            }
-            long step = Math.min(500, 10 + waited / 4);
-            pass(Duration.ofMillis(step));
-            waited += step;
+        if (!reaches(condition)) {
+            throw new AssertionError("not within " + LONGEST_WAIT_MILLIS + " ms of virtual time: " + what);
         }
-    }
-
-    /** Moves the clock by one step at each look at the condition, for work that needs both timers and real I/O. */
-    public void stepUntil(Duration step, BooleanSupplier condition) {
-        Eventually.until(() -> {
-            pass(step);
-            return condition.getAsBoolean();
-        });
     }
 
     public void passUntil(BooleanSupplier condition) {
@@ -119,11 +100,22 @@ public final class VirtualTime implements InstantSource {
 
     /** Moves the clock until the assertion holds. */
     public void passUntilAsserted(Runnable assertion) {
-        try {
-            passUntil(() -> holds(assertion));
-        } catch (ConditionTimeoutException never) {
+        if (!reaches(() -> holds(assertion))) {
             assertion.run();
         }
+    }
+
+    private boolean reaches(BooleanSupplier condition) {
+        pass(Duration.ZERO);
+        for (long waited = 0; !condition.getAsBoolean(); ) {
+            if (waited > LONGEST_WAIT_MILLIS) {
+                return false;
+            }
+            long step = Math.min(500, 10 + waited / 4);
+            pass(Duration.ofMillis(step));
+            waited += step;
+        }
+        return true;
     }
 
     private static boolean holds(Runnable assertion) {
@@ -135,9 +127,16 @@ public final class VirtualTime implements InstantSource {
         }
     }
 
+    /** Counts the waiting timers with this delay, on the loops with this prefix. A new timer shows that a request has arrived. */
+    public long timers(String loopPrefix, Duration delay) {
+        return timers.stream()
+                .filter(due -> !due.loop.closed && due.loop.name.startsWith(loopPrefix) && due.delay.equals(delay))
+                .count();
+    }
+
     /**
-     * Names the requests that get no answer, by their URL. The clock waits for the answers to all others, so that no
-     * request times out because the machine is slow.
+     * Names the requests that get no answer, by their URL or by the pool that sends them. The clock waits for the
+     * answers to all others, so that no request times out because the machine is slow.
      */
     public void expectNoAnswer(Predicate<String> urls) {
         unanswered = urls;
@@ -166,8 +165,25 @@ public final class VirtualTime implements InstantSource {
                 LockSupport.parkNanos(100_000);
             }
             if (System.nanoTime() - begin > TimeUnit.MINUTES.toNanos(2)) {
+                throwFailures();
                 throw new AssertionError("the nodes do not become idle");
             }
+        }
+        throwFailures();
+    }
+
+    void taskFailed(String thread, Throwable failure) {
+        failures.add(new AssertionError("a task of " + thread + " failed at " + instant() + ": " + failure, failure));
+    }
+
+    /** Throws each failure only once, so that a test can expect one that it has planted. */
+    void throwFailures() {
+        AssertionError first = failures.poll();
+        if (first != null) {
+            for (AssertionError next = failures.poll(); next != null; next = failures.poll()) {
+                first.addSuppressed(next);
+            }
+            throw first;
         }
     }
 
@@ -262,7 +278,7 @@ public final class VirtualTime implements InstantSource {
 
         @Override
         public Timer after(Duration delay, Runnable task) {
-            Due due = new Due(nanos + delay.toNanos(), numbers.incrementAndGet(), this, task);
+            Due due = new Due(nanos + delay.toNanos(), numbers.incrementAndGet(), delay, this, task);
             timers.add(due);
             if (delay.toNanos() <= 0) {
                 execute(() -> {
@@ -284,7 +300,7 @@ public final class VirtualTime implements InstantSource {
                     try {
                         task.run();
                     } catch (RuntimeException | Error failure) {
-                        log.error("a task failed", failure);
+                        taskFailed(name, failure);
                     } finally {
                         endTask();
                     }

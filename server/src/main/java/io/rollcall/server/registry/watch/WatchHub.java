@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may call the public methods. Everything else runs on the loop.
  */
 public final class WatchHub implements Audience {
-    /** Shortest time between two rounds. Changes that arrive in between are sent together. */
-    private static final Duration ROUND_INTERVAL = Duration.ofMillis(2);
+    /** Usual shortest time between two rounds. Changes that arrive in between are sent together. */
+    public static final Duration ROUND_INTERVAL = Duration.ofMillis(2);
 
     private static final Duration NOT_READY_RETRY = Duration.ofMillis(200);
     /** How long a watcher waits for writes that only another node has. After that, it gets a full snapshot. */
@@ -52,6 +52,7 @@ public final class WatchHub implements Audience {
     private final WatchSource source;
     private final Function<LiveInstance, byte[]> json;
     private final Loop loop;
+    private final Duration roundInterval;
     private final InstantSource wall;
     private final Duration longestLag;
     private final LimitHits limitHits = new LimitHits();
@@ -75,12 +76,14 @@ public final class WatchHub implements Audience {
             WatchSource source,
             Function<LiveInstance, byte[]> json,
             Loop loop,
+            Duration roundInterval,
             InstantSource wall,
             Config config,
             CallerTable callers) {
         this.source = source;
         this.json = json;
         this.loop = loop;
+        this.roundInterval = roundInterval;
         this.wall = wall;
         this.longestLag = config.get(Keys.LIMIT_WATCHER_LAG);
         this.admission = new WatcherAdmission(config, limitHits);
@@ -187,7 +190,7 @@ public final class WatchHub implements Audience {
     }
 
     private void round() {
-        long early = lastRoundAt + ROUND_INTERVAL.toNanos() - loop.nanos();
+        long early = lastRoundAt + roundInterval.toNanos() - loop.nanos();
         boolean isEarly = early > 0 && lastRound.get() != null;
         if (isEarly || !source.mayBeRead()) {
             if (!isEarly && !lastRound.keep()) {

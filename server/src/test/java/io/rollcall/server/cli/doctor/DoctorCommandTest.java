@@ -9,9 +9,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,19 +67,15 @@ class DoctorCommandTest {
 
     @Test
     void a_node_that_another_one_does_not_know_is_found() {
-        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
-        int port = Ports.free();
-        try (LocalNode c = new LocalNode("name=c", secret);
-                LocalNode a = LocalNode.with(
-                                "name=a", "port=" + port, "peers=http://127.0.0.1:" + port + "," + c.url(), secret)
-                        .on(c.time)
-                        .start()) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2)) {
+            LocalNode b = cluster.member("b").set("peers=").start();
+            LocalNode a = cluster.member("a").start();
             a.pass(Duration.ofSeconds(5));
 
-            assertThat(atNodes(a.url() + "," + c.url()).expect(1).out())
+            assertThat(atNodes(a.url() + "," + b.url()).expect(1).out())
                     .contains(
-                            "problem The setting 'peers' of node c does not lead to node a.",
-                            "        peers: " + a.url() + "   (node c)",
+                            "problem The setting 'peers' of node b does not lead to node a.",
+                            "        peers: " + a.url() + "   (node b)",
                             "ok      The clocks of 2 nodes differ by ");
         }
     }

@@ -6,9 +6,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.conformance.readers.clients.ListReader;
-import io.rollcall.server.conformance.readers.cluster.VirtualCluster;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
@@ -70,9 +70,9 @@ class AllReadersTest {
     @Test
     void each_reader_follows_a_switch_to_a_remote_and_back(@TempDir Path folder) {
         try (LocalNode west = new LocalNode();
-                VirtualCluster cluster = new VirtualCluster(folder, 0, event -> {})) {
+                VirtualCluster cluster = FaultRun.newCluster(folder, 0, event -> {})) {
             west.register(Backends.at("ORDERS", "in-west", "10.9.0.1", 80));
-            cluster.settings.putAll(LocalNode.settings("remotes=west=" + west.url(), "fallback=public=west"));
+            cluster.set("remotes=west=" + west.url(), "fallback=public=west");
             cluster.members().forEach(VirtualNode::start);
             // The remote answers in real time, so the clock stands still until each node has its copy.
             Eventually.until(() -> {
@@ -80,7 +80,7 @@ class AllReadersTest {
                 return cluster.members().stream()
                         .allMatch(member -> member.local().node.reader().own().exists(new Namespace("west")));
             });
-            pass(cluster, List.of(), 2 * VirtualNode.RESTART_GRACE_SECONDS);
+            pass(cluster, List.of(), 2 * FaultRun.RESTART_GRACE_SECONDS);
             LocalNode east = cluster.members().get(0).local();
             InstanceKey own = east.register(Backends.at("ORDERS", "in-east", "10.0.0.1", 80));
             List<ListReader> readers = ListReader.ofEachKind(cluster);

@@ -1,7 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import java.util.List;
 import java.util.function.Consumer;
@@ -125,7 +125,7 @@ enum ClusterFault {
         VirtualNode node = run.anyNode();
         node.kill();
         run.pass(1, 5);
-        node.startDamaged(run.any(List.of(MemoryStore.Fault.FAILED, MemoryStore.Fault.JOINING)));
+        node.startWithOwnStore(run.any(List.of(MemoryStore.Fault.FAILED, MemoryStore.Fault.JOINING)));
         run.pass(11, 15);
         for (int i = 0; i < run.cluster.members().size(); i++) {
             run.withoutReaders(() -> {});

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
-import io.rollcall.server.conformance.readers.cluster.VirtualCluster;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
+import io.rollcall.server.node.VirtualTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One run: a cluster, its writers and readers, and faults one after the other. In each second, an {@link InstanceAction} may
  * happen, the writers renew, the clock moves, and {@link Truth} checks the list of each reader.
  */
 final class FaultRun implements AutoCloseable {
+    /** Shorter than the default, to keep the test short. */
+    static final int RESTART_GRACE_SECONDS = 20;
+
     /** Seconds from the end of a fault until all lists are true. The slowest client renews every 10 s. */
     private static final int SOON = 12;
 
@@ -51,8 +56,15 @@ final class FaultRun implements AutoCloseable {
 
     FaultRun(long seed, Path folder) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        cluster = new VirtualCluster(folder, random.nextLong(), this::note);
+        cluster = newCluster(folder, random.nextLong(), this::note);
         truth = new Truth(cluster::second);
+    }
+
+    /** Creates three nodes with all protocols. */
+    static VirtualCluster newCluster(Path folder, long seed, Consumer<String> events) {
+        VirtualCluster cluster = new VirtualCluster(folder, 3, new VirtualTime(), seed, events);
+        cluster.members().forEach(VirtualNode::serveAllProtocols);
+        return cluster.set("proxies.restart-grace=" + RESTART_GRACE_SECONDS + "s");
     }
 
     void run(List<ClusterFault> faults) {

@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 
 /** What applications and the operator do to a random instance, with and without faults. */
@@ -80,6 +79,6 @@ enum InstanceAction {
 
     private static HttpAnswer setWeightZero(VirtualNode node, InstanceWriter writer) {
         String path = writer.path().replaceFirst("/instances/([^/]+)/", "/applications/$1/values?id=");
-        return node.send(node.port, NodeChoice.request("PATCH " + path, "{\"weight\":0}"));
+        return node.send(node.port, VirtualNode.request("PATCH " + path, "{\"weight\":0}"));
     }
 }

@@ -2,7 +2,7 @@ package io.rollcall.server.conformance.readers;
 
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.clients.ListReader;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -129,8 +129,7 @@ final class Truth {
     void faultIsOver() {
         for (Facts facts : byAddress.values()) {
             if (allHaveRestarted && facts.end != null) {
-                facts.end.gone.secondsAfterFault =
-                        Math.max(facts.writer.leaseSeconds, VirtualNode.RESTART_GRACE_SECONDS);
+                facts.end.gone.secondsAfterFault = Math.max(facts.writer.leaseSeconds, FaultRun.RESTART_GRACE_SECONDS);
             }
         }
         deadlines.stream()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.JsonText;
@@ -88,19 +89,23 @@ class DeployedQueriesTest {
         assertThat(queries)
                 .hasSizeGreaterThan(30)
                 .allMatch(query -> query.startsWith(UP) || METRIC.matcher(query).find());
-        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
-            cluster.a.persist(Instances.up("DB", "db-1"));
-            cluster.a.cancel(cluster.a.register("DEV/DB", "db-2"));
-            String since = cluster.a.json("/api/v1/watch").path("token").asText();
-            cluster.a.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
-            cluster.a.getJson("/api/v1/watch?since=" + since).expect(200);
+        try (VirtualCluster cluster = ScrapedCluster.start(folder)) {
+            cluster.node("a").persist(Instances.up("DB", "db-1"));
+            cluster.node("a").cancel(cluster.node("a").register("DEV/DB", "db-2"));
+            String since = cluster.node("a").json("/api/v1/watch").path("token").asText();
+            cluster.node("a")
+                    .post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1"))
+                    .expect(204);
+            cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
-                Map<String, Set<String>> scraped = cluster.labels();
+                Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
                 assertThat(queries)
                         .allSatisfy(query ->
                                 assertThat(missing(query, scraped)).as(query).isEmpty());
             });
-            assertThat(missing("sum by (node) (registry_ready{zone=\"a\"}) + registry_none", cluster.labels()))
+            assertThat(missing(
+                            "sum by (node) (registry_ready{zone=\"a\"}) + registry_none",
+                            ScrapedCluster.labels(cluster)))
                     .containsExactlyInAnyOrder("node", "zone", "registry_none");
         }
     }

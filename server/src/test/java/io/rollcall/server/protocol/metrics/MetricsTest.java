@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -11,6 +12,7 @@ import io.rollcall.testkit.Instances;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -114,7 +116,7 @@ class MetricsTest {
 
     @Test
     void streams_and_long_polls_count_while_they_wait() {
-        try (LocalNode node = LocalNode.with().onlyVirtualTime().start()) {
+        try (LocalNode node = new LocalNode()) {
             String since = node.json("/api/v1/watch").path("token").asText();
             CompletableFuture<HttpAnswer> poll =
                     CompletableFuture.supplyAsync(() -> node.getJson("/api/v1/watch?since=" + since));
@@ -124,12 +126,15 @@ class MetricsTest {
                     assertThat(page.sum("registry_watchers", "kind", "sse")).isEqualTo(1);
                     assertThat(page.sum("registry_watchers", "kind", "poll")).isEqualTo(1);
                 });
+                Eventually.until(() -> !stream.token().isEmpty());
                 assertThat(stream.hasEnded()).isFalse();
             }
             node.register("SHOP", "s-1");
-            node.time.passUntil(poll::isDone);
+
             poll.join().expect(200);
-            node.time.passUntil(() -> ScrapedPage.of(node).sum("registry_watchers") == 0);
+            // The second write to a closed connection fails, and the node writes every 6 s.
+            node.pass(Duration.ofSeconds(12));
+            Eventually.until(() -> ScrapedPage.of(node).sum("registry_watchers") == 0);
         }
     }
 
@@ -165,9 +170,9 @@ class MetricsTest {
 
     @Test
     void two_nodes_of_a_cluster_have_metrics_that_promtool_accepts() throws IOException {
-        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
-            LocalNode a = cluster.a;
-            LocalNode b = cluster.b;
+        try (VirtualCluster cluster = ScrapedCluster.start(folder)) {
+            LocalNode a = cluster.node("a");
+            LocalNode b = cluster.node("b");
             b.register(Instances.up("SHOP", "s-1"));
             cluster.time.passUntil(() -> a.find("SHOP", "s-1") != null);
             cluster.time.passUntilAsserted(() -> {

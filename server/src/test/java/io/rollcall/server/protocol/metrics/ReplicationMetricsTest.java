@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
@@ -17,10 +18,10 @@ class ReplicationMetricsTest {
 
     @Test
     void each_write_and_renewal_counts_where_it_arrives_until_the_peer_is_gone(@TempDir Path folder) {
-        try (ScrapedCluster cluster = new ScrapedCluster(folder)) {
+        try (VirtualCluster cluster = ScrapedCluster.start(folder)) {
             VirtualTime time = cluster.time;
-            LocalNode a = cluster.a;
-            LocalNode b = cluster.b;
+            LocalNode a = cluster.node("a");
+            LocalNode b = cluster.node("b");
             a.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
             time.passUntil(() -> b.get(INSTANCE).status() == 200);
             b.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);

@@ -4,12 +4,7 @@ import static io.rollcall.server.protocol.nacos.GrpcClient.assertRefused;
 import static io.rollcall.server.protocol.nacos.GrpcClient.ports;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.platform.logging.CapturedLog;
-import io.rollcall.server.process.RollcallProcess;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.rollcall.server.node.VirtualCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,27 +65,15 @@ class ClientMovesTest {
         }
     }
 
-    private static LocalNode.Setup member(String name, Path folder, VirtualTime time, String... more) {
-        Stream<String> settings = Stream.of(
-                "name=" + name,
-                "peers=file:" + folder.resolve("peers"),
-                "cluster-secret-file=" + RollcallProcess.secretFile(folder));
-        return LocalNode.with(Stream.concat(settings, Stream.of(more)).toArray(String[]::new))
-                .on(time);
-    }
-
     @Test
-    void a_node_passes_its_oldest_connections_to_the_peers_that_serve_nacos(@TempDir Path folder) throws IOException {
-        VirtualTime time = new VirtualTime();
-        Files.writeString(folder.resolve("peers"), "");
-        try (CapturedLog peers = new CapturedLog("io.rollcall.server.protocol.peers.PeerResource");
-                NacosNode a = new NacosNode(member("a", folder, time, "nacos.port=0"));
-                NacosNode b = new NacosNode(member("b", folder, time, "nacos.port=0"));
-                LocalNode withoutNacos = member("c", folder, time).start()) {
-            Files.write(folder.resolve("peers"), List.of(a.local.url(), b.local.url(), withoutNacos.url()));
-            time.passUntil(() -> Stream.of(a.local, b.local, withoutNacos)
-                    .allMatch(node ->
-                            node.node.mayBeRead() && node.replica.nodes().size() == 3));
+    void a_node_passes_its_oldest_connections_to_the_peers_that_serve_nacos(@TempDir Path folder) {
+        VirtualCluster cluster = new VirtualCluster(folder, 3);
+        cluster.member("a").set("nacos.port=0");
+        cluster.member("b").set("nacos.port=0");
+        cluster.start();
+        try (cluster;
+                NacosNode a = new NacosNode(cluster.node("a"));
+                NacosNode b = new NacosNode(cluster.node("b"))) {
             GrpcClient oldest = a.connect();
             a.pass(5, oldest);
             GrpcClient[] all = Stream.concat(
@@ -106,7 +89,6 @@ class ClientMovesTest {
             a.pass(40, all);
 
             assertThat(all).allMatch(client -> client.unread().isEmpty());
-            assertThat(peers.linesWith("ERROR")).isEmpty();
         }
     }
 }

@@ -168,7 +168,7 @@ class GrpcPushTest {
         assertThat(drain).isNotDone();
 
         client.acknowledge(push);
-        NODE.local.time.stepUntil(Duration.ofMillis(20), drain::isDone);
+        NODE.local.pass(Duration.ofMillis(40));
 
         assertThat(drain.join().json().path("complete").asBoolean()).isTrue();
         assertThat(drain.join().json().path("watchers").asInt()).isOne();

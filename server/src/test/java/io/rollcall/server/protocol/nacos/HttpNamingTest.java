@@ -170,6 +170,8 @@ class HttpNamingTest {
     @Test
     void polls_for_configuration_have_their_own_limit_and_leave_room_for_beats() {
         try (NacosNode small = new NacosNode("limits.queue=5")) {
+            small.local.pass(Duration.ZERO);
+            long before = small.pollTimers();
             List<CompletableFuture<HttpAnswer>> polls = Stream.generate(
                             () -> small.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=a"))
                     .limit(6)
@@ -178,8 +180,8 @@ class HttpNamingTest {
 
             small.put("/ns/instance/beat" + at("beating", 1)).expect(200);
 
-            small.local.time.stepUntil(
-                    Duration.ofSeconds(1), () -> polls.stream().allMatch(CompletableFuture::isDone));
+            Eventually.until(() -> small.pollTimers() == before + 5);
+            small.pass(1);
             assertThat(polls).map(poll -> poll.join().status()).containsExactlyInAnyOrder(200, 200, 200, 200, 200, 503);
         }
     }

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -174,6 +173,7 @@ class NacosAccessTest {
 
     @Test
     void a_removed_secret_ends_its_tokens_its_connections_and_their_instances() {
+        node.closeClients();
         GrpcClient client = connect("leaver");
         client.register("leaving", 1, "");
 
@@ -183,8 +183,9 @@ class NacosAccessTest {
         node.pass(5);
 
         assertThat(client.ended).succeedsWithin(Eventually.PATIENCE);
-        node.local.time.stepUntil(
-                Duration.ofSeconds(5), () -> node.ids("LEAVING").isEmpty());
+        node.awaitConnections(0);
+        node.pass(5);
+        assertThat(node.ids("LEAVING")).isEmpty();
     }
 
     @Test

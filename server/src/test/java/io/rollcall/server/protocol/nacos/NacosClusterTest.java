@@ -6,50 +6,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.node.VirtualTime;
-import io.rollcall.server.process.RollcallProcess;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.rollcall.server.node.VirtualCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nacos clients at two nodes that replicate. */
 class NacosClusterTest {
-    private final VirtualTime time = new VirtualTime();
+    @AutoClose
+    private final VirtualCluster cluster;
 
     @AutoClose
-    private NacosNode a;
+    private final NacosNode a;
 
     @AutoClose
-    private NacosNode b;
+    private final NacosNode b;
 
-    @BeforeEach
-    void two_nodes_have_met(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("peers"), "");
-        a = start("a", folder);
-        b = start("b", folder);
-        Files.write(folder.resolve("peers"), List.of(a.local.url(), b.local.url()));
-        time.passUntil(() -> Stream.of(a, b)
-                .allMatch(node -> node.local.node.mayBeRead()
-                        && node.local.replica.nodes().size() == 2));
-    }
-
-    private NacosNode start(String name, Path folder) {
-        return new NacosNode(LocalNode.with(
-                        "nacos.port=0",
-                        "name=" + name,
-                        "fallback=laptop=public",
-                        "peers=file:" + folder.resolve("peers"),
-                        "cluster-secret-file=" + RollcallProcess.secretFile(folder))
-                .on(time));
+    NacosClusterTest(@TempDir Path folder) {
+        cluster = new VirtualCluster(folder, 2)
+                .set("nacos.port=0", "fallback=laptop=public")
+                .start();
+        a = new NacosNode(cluster.node("a"));
+        b = new NacosNode(cluster.node("b"));
     }
 
     @Test
@@ -60,7 +43,7 @@ class NacosClusterTest {
 
         GrpcClient first = a.connect();
         first.register("orders", 1, "");
-        time.pass(Duration.ofMillis(100));
+        cluster.time.pass(Duration.ofMillis(100));
         assertThat(ports(subscriber.nextPush())).containsExactly(1);
 
         // The old node must not cancel what the client has registered at the new one.
@@ -101,9 +84,9 @@ class NacosClusterTest {
         a.pass(1);
 
         processOldRequest(a);
-        time.pass(Duration.ofMillis(100));
+        cluster.time.pass(Duration.ofMillis(100));
         living.answerDetection();
-        time.pass(Duration.ofMillis(100));
+        cluster.time.pass(Duration.ofMillis(100));
 
         GrpcClient subscriber = a.connect();
         assertThat(subscriber.subscribe("orders").at("/hosts/0/weight").asInt()).isEqualTo(3);
@@ -227,7 +210,7 @@ class NacosClusterTest {
         register(b, 20, 28);
         a.pass(1);
 
-        b.local.pause();
+        cluster.member("b").pause();
         a.pass(25);
 
         assertThat(a.local.registry.protection().held()).hasSize(7);

@@ -24,7 +24,11 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     NacosNode(LocalNode.Setup setup) {
-        local = setup.start();
+        this(setup.start());
+    }
+
+    NacosNode(LocalNode local) {
+        this.local = local;
     }
 
     int port() {
@@ -62,6 +66,11 @@ final class NacosNode implements HttpTarget, AutoCloseable {
 
     void awaitConnections(int count) {
         Eventually.until(() -> connections() == count);
+    }
+
+    /** The number of timers with the delay of a poll for configuration. Each waiting poll adds one. */
+    long pollTimers() {
+        return local.time.timers("nacos-", Duration.ofSeconds(1));
     }
 
     int connections() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,9 +33,12 @@ class NoConfigTest {
     }
 
     private static HttpAnswer poll(NacosNode node, String configs) {
+        node.local.pass(Duration.ZERO);
+        long before = node.pollTimers();
         CompletableFuture<HttpAnswer> poll =
                 node.sendInBackground("POST", "/cs/configs/listener", "Listening-Configs=" + configs);
-        node.local.time.stepUntil(Duration.ofSeconds(1), poll::isDone);
+        Eventually.until(() -> node.pollTimers() == before + 1);
+        node.pass(1);
         return poll.join();
     }
 

@@ -9,7 +9,6 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -20,18 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** The recipes of {@code docs/regions.md}, and mistakes in them. {@code TwoRegionsIT} has the one for two regions. */
 class RecipesTest {
     private static void awaitIds(LocalNode node, String path, String... ids) {
-        Eventually.asserted(() -> {
-            node.pass(Duration.ofMillis(250));
-            assertThat(node.json(path).findValuesAsText("instanceId")).containsExactlyInAnyOrder(ids);
-        });
+        Eventually.asserted(
+                () -> assertThat(node.json(path).findValuesAsText("instanceId")).containsExactlyInAnyOrder(ids));
     }
 
     private static void awaitFailure(LocalNode node, String text) {
-        Eventually.asserted(() -> {
-            node.pass(Duration.ofMillis(250));
-            assertThat(node.json("/api/v1/cluster").at("/remotes/0/failure").asText())
-                    .contains(text);
-        });
+        Eventually.asserted(() -> assertThat(
+                        node.json("/api/v1/cluster").at("/remotes/0/failure").asText())
+                .contains(text));
     }
 
     @Test
@@ -50,14 +45,15 @@ class RecipesTest {
     @Test
     void a_service_of_a_nacos_server_is_listed_until_it_has_moved() {
         int port = Ports.freePair(1_000);
-        try (LocalNode old = new LocalNode("nacos.port=" + port);
-                LocalNode node = new LocalNode(
-                        "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev", "fallback=dev=old-dev")) {
+        try (LocalNode old = new LocalNode("nacos.port=" + port)) {
             old.register(Backends.in("dev", Backends.at("ORDERS", "10.0.0.1:80", "10.0.0.1", 80)));
-            awaitIds(node, "/ns/dev/eureka/apps", "10.0.0.1:80");
+            try (LocalNode node = new LocalNode(
+                    "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev", "fallback=dev=old-dev")) {
+                awaitIds(node, "/ns/dev/eureka/apps", "10.0.0.1:80");
 
-            node.register(Backends.in("dev", Backends.at("ORDERS", "moved", "10.0.0.2", 80)));
-            awaitIds(node, "/ns/dev/eureka/apps", "moved");
+                node.register(Backends.in("dev", Backends.at("ORDERS", "moved", "10.0.0.2", 80)));
+                awaitIds(node, "/ns/dev/eureka/apps", "moved");
+            }
         }
     }
 

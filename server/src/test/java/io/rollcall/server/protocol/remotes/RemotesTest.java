@@ -33,7 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,11 +88,20 @@ class RemotesTest {
         return node.json("/ns/west/eureka/apps").findValuesAsText("instanceId");
     }
 
-    private static void passUntil(LocalNode node, Callable<Boolean> condition) {
-        Eventually.until(() -> {
-            node.pass(Duration.ofMillis(250));
-            return condition.call();
+    /** Moves the clock for a polled remote. Each step waits for the answers to the open requests. */
+    private static void passUntil(LocalNode node, BooleanSupplier condition) {
+        node.time.passUntil(() -> {
+            while (hasOpenRequest(node)) {
+                Eventually.until(() -> !hasOpenRequest(node));
+                node.pass(Duration.ZERO);
+            }
+            return condition.getAsBoolean();
         });
+    }
+
+    private static boolean hasOpenRequest(LocalNode node) {
+        return Stream.of(RemoteAccess.CALLS.requestTimeout(), RemoteAccess.CALLS.fetchTimeout())
+                .anyMatch(timeout -> node.time.timers("remote-", timeout) > 0);
     }
 
     private static void awaitState(LocalNode node, String state) {
@@ -199,8 +208,8 @@ class RemotesTest {
             large.forEach(west::cancel);
             east.pass(RemoteLink.ROOM_RETRY);
 
-            passUntil(
-                    east, () -> ids(east).equals(List.of("a")) && !remote(east).hasNonNull("failure"));
+            Eventually.until(
+                    () -> ids(east).equals(List.of("a")) && !remote(east).hasNonNull("failure"));
         }
     }
 
@@ -278,7 +287,7 @@ class RemotesTest {
         server.stubFor(get(urlPathEqualTo("/nacos/v1/ns/instance/list"))
                 .willReturn(okJson("{\"hosts\":[{\"ip\":\"10.0.0.1\",\"port\":80}]}")));
         try (LocalNode node = new LocalNode("remotes=west=" + url() + "/nacos")) {
-            passUntil(node, () -> ids(node).equals(List.of("10.0.0.1:80")));
+            node.time.passUntil(() -> ids(node).equals(List.of("10.0.0.1:80")));
             assertThat(remote(node).path("note").asText()).contains("only DEFAULT_GROUP");
         }
     }

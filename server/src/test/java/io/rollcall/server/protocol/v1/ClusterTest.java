@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.tls.TlsReport;
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.EurekaReport;
 import io.rollcall.testkit.JsonText;
@@ -149,15 +149,13 @@ class ClusterTest {
 
     @Test
     void a_link_to_a_node_that_has_given_up_its_name_points_to_that_name(@TempDir Path folder) {
-        String secret = "cluster-secret-file=" + RollcallProcess.secretFile(folder);
-        try (LocalNode b = new LocalNode("name=b", secret)) {
-            b.fence();
-            try (LocalNode a = new LocalNode("name=a", "peers=" + b.url(), secret)) {
-                a.time.passUntil("the link has the hint", () -> a.json("/api/v1/cluster")
-                        .at("/mesh/missing/0/look")
-                        .asText()
-                        .startsWith("the setting 'name' of "));
-            }
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2)) {
+            cluster.member("b").set("peers=").start().fence();
+            LocalNode a = cluster.member("a").start();
+            a.time.passUntil("the link has the hint", () -> a.json("/api/v1/cluster")
+                    .at("/mesh/missing/0/look")
+                    .asText()
+                    .startsWith("the setting 'name' of "));
         }
     }
 }

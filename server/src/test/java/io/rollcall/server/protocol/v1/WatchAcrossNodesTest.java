@@ -13,9 +13,12 @@ import io.rollcall.raft.entry.Expected;
 import io.rollcall.replication.replica.MissedChanges;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.registry.watch.WatchToken;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,13 +28,14 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,18 +51,60 @@ class WatchAcrossNodesTest {
     private static final int MOST = 1_000;
 
     @AutoClose
-    private final WatchMesh mesh = new WatchMesh(3, UnaryOperator.identity());
+    private final VirtualCluster cluster;
+
+    private Runnable eachSecond = () -> {};
+
+    WatchAcrossNodesTest(@TempDir Path folder) {
+        // Self-preservation would keep the instances of an isolated node listed.
+        cluster = new VirtualCluster(folder, 3)
+                .set("self-preservation.enabled=false", "remember=false", "sync.timeout=2s")
+                .start();
+    }
+
+    private VirtualNode member(int index) {
+        return cluster.members().get(index);
+    }
+
+    private LocalNode node(int index) {
+        return member(index).local();
+    }
+
+    private void replicate() {
+        cluster.settle();
+        cluster.time.pass(Duration.ofMillis(100));
+    }
+
+    private void pass(Duration duration) {
+        for (long i = 0; i < duration.toSeconds(); i++) {
+            cluster.passSecond();
+            eachSecond.run();
+        }
+    }
+
+    private void startAgain(int index) {
+        // The new run needs a later start time.
+        cluster.time.pass(Duration.ofMillis(1));
+        cluster.time.passUntil(member(index).start().node::mayBeRead);
+    }
+
+    /** The instances that a node serves and that pass the filter. */
+    private Map<String, String> shown(int index, Predicate<JsonNode> filter) {
+        return node(index).json("/eureka/apps").findParents("instanceId").stream()
+                .filter(filter)
+                .collect(Collectors.toMap(WatchReader::name, WatchReader::state));
+    }
 
     private WatchReader watch(int node) {
-        return new WatchReader(mesh.nodes.get(node).port(), "").begun();
+        return new WatchReader(node(node).port(), "").begun();
     }
 
     private WatchReader goOn(WatchReader reader, int node, String filter) {
         reader.close();
-        WatchReader back = reader.goOn(mesh.nodes.get(node).port(), filter);
+        WatchReader back = reader.goOn(node(node).port(), filter);
         Eventually.until(() -> back.comments() > 0);
         // A node waits a second for writes that the token names and that it lacks.
-        mesh.time.pass(Duration.ofMillis(1_100));
+        cluster.time.pass(Duration.ofMillis(1_100));
         return back.begun();
     }
 
@@ -67,18 +113,17 @@ class WatchAcrossNodesTest {
                 .withLease(new LeaseTerms(5, 20))
                 .withMoreMetadata(Map.of("content", "" + content))
                 .withVips(new Vips("vip-" + content % 2, null))
-                .withLastDirtyTimestamp(mesh.time.millis());
+                .withLastDirtyTimestamp(cluster.time.millis());
     }
 
     private InstanceKey register(int node, String app, String id) {
-        InstanceKey key = mesh.nodes.get(node).register(instance(app, id, 1));
-        mesh.exchange();
+        InstanceKey key = node(node).register(instance(app, id, 1));
+        replicate();
         return key;
     }
 
     private void assertShows(WatchReader reader, int node) {
-        Eventually.asserted(
-                () -> assertThat(reader.shown()).isEqualTo(mesh.shown(node, WatchAcrossNodesTest::everything)));
+        Eventually.asserted(() -> assertThat(reader.shown()).isEqualTo(shown(node, WatchAcrossNodesTest::everything)));
     }
 
     @Test
@@ -87,7 +132,7 @@ class WatchAcrossNodesTest {
         InstanceKey two = register(1, "SHOP", "shop-2");
         WatchReader reader = watch(0);
         reader.close();
-        mesh.nodes.get(2).cancel(two);
+        node(2).cancel(two);
         register(1, "SHOP", "shop-3");
 
         WatchReader back = goOn(reader, 2, "");
@@ -102,12 +147,12 @@ class WatchAcrossNodesTest {
     void an_instance_that_only_one_node_hides_is_sent_as_the_new_node_shows_it() {
         register(0, "SHOP", "shop-0");
         register(1, "SHOP", "shop-1");
-        mesh.eachSecond(() -> {
-            mesh.nodes.get(0).renew(key("shop-0"));
-            mesh.nodes.get(1).renew(key("shop-1"));
-        });
-        mesh.cut(1, true);
-        mesh.pass(Duration.ofSeconds(25));
+        eachSecond = () -> {
+            node(0).renew(key("shop-0"));
+            node(1).renew(key("shop-1"));
+        };
+        cluster.isolate(member(1));
+        pass(Duration.ofSeconds(25));
         WatchReader reader = watch(0);
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
 
@@ -116,8 +161,8 @@ class WatchAcrossNodesTest {
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-1");
         reader = goOn(reader, 2, "");
         assertThat(reader.shown()).containsOnlyKeys("SHOP/shop-0");
-        mesh.cut(1, false);
-        mesh.pass(Duration.ofSeconds(3));
+        cluster.rejoin(member(1));
+        pass(Duration.ofSeconds(3));
         assertShows(reader, 2);
         assertThat(reader.shown()).hasSize(2);
     }
@@ -136,7 +181,8 @@ class WatchAcrossNodesTest {
         register(1, "SHOP", "shop-1");
         WatchReader reader = watch(0);
         register(1, "SHOP", "shop-2");
-        mesh.restart(0);
+        member(0).kill();
+        startAgain(0);
 
         WatchReader back = goOn(reader, 0, "");
 
@@ -147,27 +193,37 @@ class WatchAcrossNodesTest {
     @Test
     void changes_that_were_lost_with_a_node_are_reverted_at_its_watchers() {
         register(1, "SHOP", "shop-1");
-        mesh.cut(0, true);
+        cluster.isolate(member(0));
         register(0, "SHOP", "lost");
         WatchReader reader = watch(0);
         assertThat(reader.shown()).hasSize(2);
-        mesh.cut(0, false);
-        mesh.restart(0);
+        member(0).kill();
+        cluster.heal();
+        startAgain(0);
 
         assertThat(goOn(reader, 1, "").shown()).containsOnlyKeys("SHOP/shop-1");
         assertThat(goOn(reader, 0, "").shown()).containsOnlyKeys("SHOP/shop-1");
+    }
+
+    /** Waits until a drain has set the timer of its first query. */
+    private void awaitDrain() {
+        Eventually.until(() -> cluster.time.timers("watches", Duration.ofMillis(20)) > 0);
     }
 
     @Test
     void draining_waits_for_the_watchers_of_all_nodes() throws Exception {
         register(0, "SHOP", "shop-0");
         List<WatchReader> all = List.of(watch(0), watch(1), watch(1), watch(2));
+        cluster.holdMessages();
         CompletableFuture<HttpAnswer> drained =
-                mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=60s", "");
+                node(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=60s", "");
         Eventually.until(() -> all.get(0).shown().toString().contains("OUT_OF_SERVICE"));
+        awaitDrain();
+        replicate();
         // The change has reached only the first node.
         assertThat(drained.isDone()).isFalse();
-        mesh.exchange();
+        cluster.releaseMessages();
+        replicate();
 
         JsonNode report = drained.join().json();
 
@@ -177,11 +233,12 @@ class WatchAcrossNodesTest {
         for (WatchReader reader : all) {
             Eventually.until(() -> reader.shown().toString().contains("OUT_OF_SERVICE"));
         }
-        mesh.cut(2, true);
-        long before = mesh.lastQuery;
-        drained = mesh.nodes.get(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=1s", "");
-        Eventually.until(() -> mesh.lastQuery != before);
-        mesh.time.pass(Duration.ofMillis(1_100));
+        cluster.isolate(member(2));
+
+        drained = node(0).sendInBackground("POST", "/api/v1/instances/SHOP/shop-0/drain?wait=1s", "");
+        awaitDrain();
+        // The query to the isolated node times out after 2 s.
+        cluster.time.pass(Duration.ofSeconds(2));
         report = drained.join().json();
         assertThat(report.path("complete").asBoolean()).isFalse();
         assertThat(report.at("/nodes/2/state").asText()).isEqualTo("UNANSWERED");
@@ -216,9 +273,9 @@ class WatchAcrossNodesTest {
         ReaderPosition past = WatchToken.read(reader.token()).orElseThrow().position();
         ReaderPosition deaf =
                 new ReaderPosition(past.node(), past.unnamed(), past.writers(), new TreeSet<>(), past.retired());
-        Map<String, String> shown = mesh.shown(node, WatchAcrossNodesTest::everything);
+        Map<String, String> shown = shown(node, WatchAcrossNodesTest::everything);
         boolean[] brought = {false};
-        mesh.nodes.get(node).replica.readLocked(moment -> {
+        node(node).replica.readLocked(moment -> {
             if (moment.since(past, MOST) instanceof MissedChanges.These told
                     && moment.since(deaf, MOST) instanceof MissedChanges.These without) {
                 brought[0] = told.keys().stream()
@@ -256,7 +313,7 @@ class WatchAcrossNodesTest {
             Walker(String filter, Predicate<JsonNode> wanted) {
                 this.filter = filter;
                 this.wanted = wanted;
-                this.reader = new WatchReader(mesh.nodes.get(0).port(), "?" + filter).begun();
+                this.reader = new WatchReader(node(0).port(), "?" + filter).begun();
             }
 
             void move() {
@@ -283,7 +340,7 @@ class WatchAcrossNodesTest {
                 }
                 Eventually.asserted(() -> assertThat(reader.shown())
                         .as("%s, filter '%s' at node %d after%s", seed, filter, node, history)
-                        .isEqualTo(mesh.shown(node, wanted)));
+                        .isEqualTo(shown(node, wanted)));
             }
         }
 
@@ -295,7 +352,7 @@ class WatchAcrossNodesTest {
                     "vips=vip-1",
                     instance -> instance.path("vipAddress").asText().equals("vip-1")));
             walkers.add(new Walker("", WatchAcrossNodesTest::everything));
-            mesh.eachSecond(this::renew);
+            eachSecond = this::renew;
             for (int step = 0; step < STEPS; step++) {
                 step();
                 if (step % 4 == 0) {
@@ -306,8 +363,8 @@ class WatchAcrossNodesTest {
         }
 
         private void renew() {
-            if (mesh.time.nanos() / 1_000_000_000 % 5 == 0) {
-                alive.forEach((key, node) -> mesh.nodes.get(node).renew(key));
+            if (cluster.time.nanos() / 1_000_000_000 % 5 == 0) {
+                alive.forEach((key, node) -> node(node).renew(key));
             }
         }
 
@@ -316,7 +373,7 @@ class WatchAcrossNodesTest {
          * watchers change sides.
          */
         private void fallSilent() {
-            mesh.pass(Duration.ofSeconds(21 + random.nextInt(10)));
+            pass(Duration.ofSeconds(21 + random.nextInt(10)));
             for (Walker walker : walkers) {
                 // The token names the silent home only once the watcher has all changes.
                 walker.check();
@@ -330,7 +387,7 @@ class WatchAcrossNodesTest {
         private void step() {
             int node = random.nextInt(3);
             InstanceKey key = new InstanceKey("" + (char) ('A' + random.nextInt(3)), "i-" + random.nextInt(4));
-            LocalNode at = mesh.nodes.get(node);
+            LocalNode at = node(node);
             int what = random.nextInt(100);
             history.append(' ')
                     .append(what)
@@ -349,28 +406,33 @@ class WatchAcrossNodesTest {
             } else if (what < 46) {
                 at.clearOverride(key, InstanceStatus.UP);
             } else if (what < 52) {
-                var unused = mesh.store.propose(
-                        Command.register(instance(key.app(), key.id(), ++content), Expected.ANYTHING));
+                var unused =
+                        at.store.propose(Command.register(instance(key.app(), key.id(), ++content), Expected.ANYTHING));
             } else if (what < 56) {
-                var unused = mesh.store.propose(new Command.Cancel(key, Expected.ANYTHING));
+                var unused = at.store.propose(new Command.Cancel(key, Expected.ANYTHING));
             } else if (what < 60) {
                 at.replica.note(key, random.nextBoolean() ? InstanceStatus.DOWN : InstanceStatus.UP);
             } else if (what < 64) {
-                mesh.cut(node, random.nextBoolean());
+                if (random.nextBoolean()) {
+                    cluster.isolate(member(node));
+                } else {
+                    cluster.rejoin(member(node));
+                }
             } else if (what < 71) {
-                mesh.cut(node, true);
+                cluster.isolate(member(node));
                 fallSilent();
             } else if (what < 73) {
-                mesh.restart(node);
+                member(node).kill();
+                startAgain(node);
             } else if (what < 82) {
-                mesh.pass(Duration.ofSeconds(1 + random.nextInt(25)));
+                pass(Duration.ofSeconds(1 + random.nextInt(25)));
             } else if (what < 84) {
-                mesh.pass(Duration.ofMinutes(5 + random.nextInt(12)));
+                pass(Duration.ofMinutes(5 + random.nextInt(12)));
             } else {
                 walkers.get(random.nextInt(walkers.size())).move();
             }
-            mesh.time.pass(Duration.ofMillis(3));
-            mesh.exchange();
+
+            replicate();
         }
     }
 }

@@ -142,7 +142,7 @@ public final class WatchReader implements AutoCloseable {
         return new TreeMap<>(shown);
     }
 
-    synchronized String token() {
+    public synchronized String token() {
         return token;
     }
 

@@ -233,12 +233,14 @@ class WatchResourceTest {
         WatchReader stays = watch("");
         try (HttpConnection poll = new HttpConnection(node.port())) {
             poll.trySending(HttpConnection.get("/api/v1/watch?wait=60s&since=" + stays.token()));
-            Eventually.until(() -> node.watches.watchers() == 2);
+            Eventually.until(() -> node.watches.polls() == 1);
         }
         for (int i = 0; i < 5; i++) {
             watch("").close();
         }
-        node.time.stepUntil(Duration.ofSeconds(3), () -> node.watches.watchers() == 1);
+        // The second write to a closed connection fails, and the node writes every 6 s.
+        node.pass(Duration.ofSeconds(12));
+        Eventually.until(() -> node.watches.watchers() == 1);
         assertThat(stays.hasEnded()).isFalse();
     }
 

@@ -100,6 +100,7 @@ class CheckedEntriesTest {
     void a_node_that_stops_closes_the_connection_of_a_running_check() throws IOException {
         Socket check;
         try (LocalNode node = new LocalNode("health.enabled=true")) {
+            node.time.expectNoAnswer("health-dials"::equals);
             register(node, Map.of("rollcall.check", "http", "rollcall.check.timeout", "5s"))
                     .expect(200);
             node.pass(Duration.ofSeconds(2));

@@ -12,12 +12,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.files.PrivateFile;
-import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.dns.DnsServer;
+import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -26,14 +26,11 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.PortUnreachableException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,59 +47,32 @@ class ClusterRestartTest {
     private static final String CATALOG = "/v1/health/service/shop";
     private static final InstanceKey ONE = new InstanceKey("SHOP", "one");
 
-    @TempDir
-    Path folder = Path.of(".");
+    @AutoClose
+    private final VirtualCluster cluster;
 
-    private final VirtualTime time = new VirtualTime();
-    private final List<LocalNode> started = new ArrayList<>();
-    private final Map<String, Integer> ports = Map.of("a", Ports.free(), "b", Ports.free());
+    private final VirtualTime time;
+    private final Path folder;
 
-    @BeforeEach
-    void connect() throws IOException {
-        Files.write(
-                folder.resolve("peers"),
-                ports.values().stream().map(port -> "http://127.0.0.1:" + port).toList());
+    ClusterRestartTest(@TempDir Path folder) {
+        this.folder = folder;
+        cluster = new VirtualCluster(folder, 2).set("consul.enabled=true", "sync.timeout=5s");
+        time = cluster.time;
     }
 
-    private void split() throws IOException {
-        Files.writeString(folder.resolve("peers"), "http://127.0.0.1:" + Ports.refusing());
-        time.pass(ofSeconds(15));
-    }
-
-    @AfterEach
-    void stopNodes() {
-        started.forEach(LocalNode::close);
-    }
-
-    private LocalNode.Setup setup(String name, String... more) {
-        Map<String, String> settings = LocalNode.settings(
-                "name=" + name,
-                "port=" + ports.get(name),
-                "data-dir=" + folder.resolve(name),
-                "consul.enabled=true",
-                "sync.timeout=5s",
-                "raft.members=a@127.0.0.1:1,b@127.0.0.1:2",
-                "peers=file:" + folder.resolve("peers"),
-                "cluster-secret-file=" + RollcallProcess.secretFile(folder));
-        settings.putAll(LocalNode.settings(more));
-        return LocalNode.with(settings).on(time);
-    }
-
-    private LocalNode begin(LocalNode.Setup setup) {
-        LocalNode node = setup.start();
-        started.add(node);
-        return node;
+    /** The node has a store of its own, so that it does not wait for a Raft majority. */
+    private LocalNode begin(String name, String... more) {
+        return cluster.member(name).set(more).startWithOwnStore(MemoryStore.Fault.NONE);
     }
 
     private LocalNode start(String name, String... more) {
-        LocalNode node = begin(setup(name, more));
+        LocalNode node = begin(name, more);
         time.passUntil(node.node::mayBeRead);
         return node;
     }
 
     /** Starts both nodes with two instances, of which one is drained. */
     private List<LocalNode> startBoth() {
-        LocalNode a = begin(setup("a"));
+        LocalNode a = begin("a");
         LocalNode b = start("b");
         time.passUntil(a.node::mayBeRead);
         a.override(a.register("SHOP", "one"), OUT_OF_SERVICE);
@@ -166,18 +136,19 @@ class ClusterRestartTest {
     }
 
     @Test
-    void a_last_list_loses_against_the_records_of_a_running_node_and_brings_nothing_back_there() throws IOException {
+    void a_last_list_loses_against_the_records_of_a_running_node_and_brings_nothing_back_there() {
         List<LocalNode> both = startBoth();
         LocalNode b = both.get(1);
         stop(both.get(0));
         b.register(LocalNode.instance("SHOP", "one").withMoreMetadata(Map.of("version", "2")));
         b.clearOverride(ONE, UP);
         b.cancel(new InstanceKey("SHOP", "two"));
-        split();
+        cluster.isolate(cluster.member("a"));
+        time.pass(ofSeconds(15));
         LocalNode a = start("a");
         assertThat(listed(a)).containsExactly("one OUT_OF_SERVICE", "two UP");
 
-        connect();
+        cluster.heal();
         time.passUntil(() -> listed(a).equals(List.of("one UP")));
 
         assertThat(listed(b)).containsExactly("one UP");
@@ -202,7 +173,7 @@ class ClusterRestartTest {
     @Test
     void an_instance_that_cancels_while_the_node_waits_for_its_peers_is_not_remembered() {
         startAndStopBoth();
-        LocalNode a = begin(setup("a"));
+        LocalNode a = begin("a");
 
         a.delete("/eureka/apps/SHOP/two");
         time.passUntil(a.node::mayBeRead);
@@ -214,7 +185,7 @@ class ClusterRestartTest {
     @Test
     void a_stop_before_the_first_read_leaves_the_list_as_it_is() {
         startAndStopBoth();
-        LocalNode early = begin(setup("a"));
+        LocalNode early = begin("a");
         time.pass(ofSeconds(2));
         stop(early);
 
@@ -268,7 +239,7 @@ class ClusterRestartTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "0.0.0.0"})
     void the_dns_port_stays_closed_and_reserved_until_the_node_has_the_registry(String bind) throws IOException {
-        LocalNode a = begin(setup("a", "dns.port=0", "dns.bind=" + bind, "dns.allow=loopback"));
+        LocalNode a = begin("a", "dns.port=0", "dns.bind=" + bind, "dns.allow=loopback");
         int port = a.node.part(DnsServer.class).port();
         InetAddress host = InetAddress.getLoopbackAddress();
         time.pass(ofSeconds(4));

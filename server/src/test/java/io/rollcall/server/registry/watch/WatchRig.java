@@ -48,7 +48,8 @@ final class WatchRig {
         RegistryCore core = RegistryCore.create(
                 config,
                 new NodeId("rig", loop.millis()),
-                new RegistryCore.Inputs(loop, loop::nanos, new SplittableRandom(1), loop, loop, heapBytes),
+                new RegistryCore.Inputs(
+                        loop, loop::nanos, new SplittableRandom(1), loop, loop, WatchHub.ROUND_INTERVAL, heapBytes),
                 caller -> true,
                 () -> mayBeRead);
         replica = core.replica();
@@ -59,6 +60,7 @@ final class WatchRig {
                 core.source(),
                 shown -> json.apply(shown),
                 loop,
+                WatchHub.ROUND_INTERVAL,
                 loop,
                 config,
                 core.watches().callers());

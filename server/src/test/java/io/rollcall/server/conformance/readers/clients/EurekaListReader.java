@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;

@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualCluster;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.InstanceBody;
 import java.util.Map;
 import java.util.Optional;

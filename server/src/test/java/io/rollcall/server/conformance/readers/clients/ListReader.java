@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualCluster;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

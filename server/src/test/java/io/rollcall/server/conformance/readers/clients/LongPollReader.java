@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import java.io.IOException;
@@ -50,7 +49,7 @@ final class LongPollReader implements ListReader {
             // Thousands of polls would otherwise leave as many ports in TIME_WAIT.
             connection.socket().setSoLinger(true, 0);
             int others = node.local().watches.polls();
-            connection.send(NodeChoice.request("GET /api/v1/watch?apps=ORDERS&wait=1s&since=" + token, ""));
+            connection.send(VirtualNode.request("GET /api/v1/watch?apps=ORDERS&wait=1s&since=" + token, ""));
             SocketBarrier.until(
                     () -> connection.hasInput() || node.local().watches.polls() > others);
             nodes.cluster.settle();

@@ -1,7 +1,6 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

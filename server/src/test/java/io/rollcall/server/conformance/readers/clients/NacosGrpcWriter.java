@@ -1,7 +1,6 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import java.util.Optional;
 
 /** A Nacos client 2.x or 3.x. Its node renews the instance while the connection works. */

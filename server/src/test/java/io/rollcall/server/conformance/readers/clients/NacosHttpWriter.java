@@ -1,7 +1,6 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.HashMap;
 import java.util.Map;

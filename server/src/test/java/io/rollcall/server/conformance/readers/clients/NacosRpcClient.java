@@ -2,8 +2,7 @@ package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.protocol.nacos.GrpcClient;
 import io.rollcall.server.protocol.nacos.NacosPart;

@@ -1,8 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.server.conformance.readers.cluster.NodeChoice;
-import io.rollcall.server.conformance.readers.cluster.VirtualNode;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ abstract class PollingReader implements ListReader {
 
     /** Returns the JSON of an answer; empty if the node refuses with 503. */
     static Optional<JsonNode> get(VirtualNode node, int port, String path) {
-        HttpAnswer answer = node.send(port, NodeChoice.request("GET " + path, ""));
+        HttpAnswer answer = node.send(port, VirtualNode.request("GET " + path, ""));
         return answer.status() == 503
                 ? Optional.empty()
                 : Optional.of(answer.expect(200).json());

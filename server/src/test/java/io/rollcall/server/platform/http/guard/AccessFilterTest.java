@@ -101,7 +101,9 @@ class AccessFilterTest {
             list.remove("orders");
             list.remove("page");
             node.time.passUntil(() -> send(node, "PUT", RENEWAL, "orders").status() == 401);
-            node.time.passUntil(removed::hasEnded);
+            // The node checks the rights of each watcher every 6 s.
+            node.pass(Duration.ofSeconds(6));
+            Eventually.until(removed::hasEnded);
             assertThat(kept.hasEnded()).isFalse();
         }
     }

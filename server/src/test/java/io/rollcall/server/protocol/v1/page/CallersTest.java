@@ -7,7 +7,9 @@ import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -69,7 +71,7 @@ class CallersTest {
             watch.setRequestProperty("Accept", "text/event-stream");
             try (InputStream events = watch.getInputStream()) {
                 assertThat(events.read()).isPositive();
-                node.time.passUntil(
+                Eventually.until(
                         "the watch has begun",
                         () -> !node.json(CALLERS).path("callers").isEmpty());
 
@@ -77,7 +79,7 @@ class CallersTest {
                 assertThat(node.json("/api/v1/applications/stock/callers").path("callers"))
                         .isEmpty();
                 node.watches.dismiss();
-                node.time.passUntil(
+                Eventually.until(
                         "the watch has ended",
                         () -> node.json(CALLERS).path("callers").isEmpty());
             }
@@ -120,26 +122,20 @@ class CallersTest {
     }
 
     @Test
-    void a_client_of_two_nodes_counts_once_and_a_silent_node_is_named(@TempDir Path folder) throws IOException {
-        try (PageCluster cluster = PageCluster.inVirtualTime(folder)) {
-            for (LocalNode each : List.of(cluster.b, cluster.c)) {
+    void a_client_of_two_nodes_counts_once_and_a_silent_node_is_named(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
+            for (LocalNode each : List.of(cluster.node("b"), cluster.node("c"))) {
                 each.get("/eureka/apps/ORDERS");
                 each.get("/eureka/apps");
             }
-            JsonNode whole = ask(cluster);
+            JsonNode whole = cluster.node("a").json(CALLERS);
             assertThat(whole.path("callers").findValues("nodes")).hasToString("[[\"b\",\"c\"]]");
             assertThat(whole.path("wholeList")).hasToString("{\"Eureka\":1}");
             assertThat(whole.path("gaps")).isEmpty();
 
-            cluster.c.close();
-            assertThat(ask(cluster).path("gaps"))
+            cluster.node("c").close();
+            assertThat(cluster.node("a").json(CALLERS).path("gaps"))
                     .hasToString("[\"Node c did not answer, so its clients are missing.\"]");
         }
-    }
-
-    private static JsonNode ask(PageCluster cluster) {
-        var answer = cluster.a.sendInBackground("GET", CALLERS, "");
-        cluster.time.passUntil("all nodes have answered", answer::isDone);
-        return answer.join().expect(200).json();
     }
 }

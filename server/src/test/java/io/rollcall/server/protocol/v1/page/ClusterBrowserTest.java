@@ -7,10 +7,10 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.protocol.v1.ClusterReports;
 import io.rollcall.testkit.Ports;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +70,10 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void instances_that_another_node_holds_are_marked_and_released_here(@TempDir Path folder) throws IOException {
-        try (PageCluster cluster = PageCluster.inVirtualTime(folder)) {
-            cluster.b.holdTen();
-            open(cluster.a.url() + "/#app=HELD&filter=held-0");
+    void instances_that_another_node_holds_are_marked_and_released_here(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
+            cluster.node("b").holdTen();
+            open(cluster.node("a").url() + "/#app=HELD&filter=held-0");
             see("#instances .mark", "held");
             see("#instances td.home", "b");
             see("#instances td.renewed", "100 s ago");
@@ -82,15 +82,14 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             confirm();
 
             see("#outcome", "HELD: released 10 instances.");
-            cluster.time.passUntil(() -> cluster.b.registry.size() == 0);
+            cluster.time.passUntil(() -> cluster.node("b").registry.size() == 0);
         }
     }
 
     /** Real nodes with Raft are slow to start, so one test follows them through all their failures. */
     @Test
-    void a_failing_health_check_a_lost_member_and_the_death_of_the_page_s_node_are_named(@TempDir Path folder)
-            throws IOException {
-        try (PageCluster cluster = PageCluster.withRaft(folder)) {
+    void a_failing_health_check_a_lost_member_and_the_death_of_the_page_s_node_are_named(@TempDir Path folder) {
+        try (RaftNodes cluster = new RaftNodes(folder)) {
             eventually(() -> assertThat(cluster.isWhole()).isTrue());
             Instance database = Instance.of("DB", "db-1", "127.0.0.1", "127.0.0.1", new Port(Ports.free(), true))
                     .withMetadata(Map.of("rollcall.check", "tcp", "rollcall.check.interval", "1s"));

@@ -10,11 +10,10 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
-import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Ports;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -176,14 +175,14 @@ class PageDocumentsTest {
     }
 
     @Test
-    void get_and_why_print_the_result_of_a_check_that_another_node_runs(@TempDir Path folder) throws IOException {
-        try (PageCluster cluster = PageCluster.inVirtualTime(
-                folder, "health.enabled=true", "raft.members=a@127.0.0.1:1,b@127.0.0.1:2,c@127.0.0.1:3")) {
+    void get_and_why_print_the_result_of_a_check_that_another_node_runs(@TempDir Path folder) {
+        try (VirtualCluster cluster =
+                new VirtualCluster(folder, 3).set("health.enabled=true").start()) {
             Instance database = Instance.of("DB", "d", "127.0.0.1", "127.0.0.1", new Port(Ports.refusing(), true))
                     .withMetadata(Map.of("rollcall.check", "tcp", "rollcall.check.interval", "1s"));
-            List<LocalNode> nodes = List.of(cluster.a, cluster.b, cluster.c);
-            // Each node has a store of its own in memory, which opens no port.
-            nodes.forEach(each -> each.persist(database));
+            List<LocalNode> nodes = cluster.nodes();
+            cluster.node("a").persist(database);
+            cluster.settle();
             cluster.time.passUntil("all nodes have the verdict", () -> nodes.stream()
                     .allMatch(each -> each.held(database.key()).status() == InstanceStatus.DOWN));
 
@@ -200,46 +199,49 @@ class PageDocumentsTest {
     }
 
     @Test
-    void a_node_tells_what_only_the_others_know_and_names_those_that_do_not_answer(@TempDir Path folder)
-            throws IOException {
-        try (PageCluster cluster = PageCluster.inVirtualTime(folder)) {
-            cluster.b
+    void a_node_tells_what_only_the_others_know_and_names_those_that_do_not_answer(@TempDir Path folder) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
+            cluster.node("b")
                     .putJson("/api/v1/instances/ORDERS/o-1", InstanceBody.of(LocalNode.instance("ORDERS", "o-1")))
                     .expect(204);
             cluster.time.pass(Duration.ofSeconds(20));
-            cluster.c.put("/api/v1/instances/ORDERS/o-1/override?status=DOWN").expect(204);
+            cluster.node("c")
+                    .put("/api/v1/instances/ORDERS/o-1/override?status=DOWN")
+                    .expect(204);
             cluster.time.pass(Duration.ofSeconds(5));
 
-            Eventually.asserted(() -> {
-                assertThat(cluster.a
-                                .json("/page/leases?app=ORDERS&id=o-1")
-                                .at("/leases/0")
-                                .toString())
-                        .contains("\"home\":\"b\"", "\"renewedSecondsAgo\":25", "\"registeredBy\":\"127.0.0.1\"");
-                JsonNode story = cluster.a.json("/page/story?app=orders&id=o-1");
-                assertThat(story.path("cause").asText()).contains("127.0.0.1 set down 5 s ago");
-                assertThat(story.path("nodes").findValuesAsText("node")).containsExactly("a", "b", "c");
-                assertThat(cluster.a.json("/page/changes").findValuesAsText("node"))
-                        .containsExactly("c", "b");
-                assertThat(cluster.a.json("/page/nodes").at("/nodes/1/links/c").asText())
-                        .isEqualTo("UP");
-            });
+            assertThat(cluster.node("a")
+                            .json("/page/leases?app=ORDERS&id=o-1")
+                            .at("/leases/0")
+                            .toString())
+                    .contains("\"home\":\"b\"", "\"renewedSecondsAgo\":25", "\"registeredBy\":\"127.0.0.1\"");
+            JsonNode story = cluster.node("a").json("/page/story?app=orders&id=o-1");
+            assertThat(story.path("cause").asText()).contains("127.0.0.1 set down 5 s ago");
+            assertThat(story.path("nodes").findValuesAsText("node")).containsExactly("a", "b", "c");
+            assertThat(cluster.node("a").json("/page/changes").findValuesAsText("node"))
+                    .containsExactly("c", "b");
+            assertThat(cluster.node("a")
+                            .json("/page/nodes")
+                            .at("/nodes/1/links/c")
+                            .asText())
+                    .isEqualTo("UP");
 
-            cluster.b.close();
-            cluster.a.register("ORDERS", "o-2");
+            cluster.node("b").close();
+            cluster.node("a").register("ORDERS", "o-2");
             cluster.time.pass(Duration.ofSeconds(10));
 
-            assertThat(cluster.a
+            assertThat(cluster.node("a")
                             .json("/page/story?app=ORDERS&id=o-1")
                             .path("notAsked")
                             .toString())
                     .contains("\"b\"");
-            assertThat(cluster.a
+            assertThat(cluster.node("a")
                             .json("/page/leases?app=ORDERS&id=o-1")
                             .at("/leases/0/renewedSecondsAgo")
                             .isNull())
                     .isTrue();
-            assertThat(cluster.a.json("/page/series").findValues("lagMillis")).anyMatch(lag -> lag.asLong() >= 4_000);
+            assertThat(cluster.node("a").json("/page/series").findValues("lagMillis"))
+                    .anyMatch(lag -> lag.asLong() >= 4_000);
         }
     }
 }

@@ -7,6 +7,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.InstanceBody;
 import java.io.IOException;
@@ -125,8 +126,8 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
     }
 
     /** Runs a shop for four minutes, in which some of its instances get into trouble. */
-    private static void runShop(PageCluster cluster) {
-        List<LocalNode> nodes = List.of(cluster.a, cluster.b, cluster.c);
+    private static void runShop(VirtualCluster cluster) {
+        List<LocalNode> nodes = cluster.nodes();
         List<Instance> shop = new ArrayList<>();
         List<String> services = List.of(
                 "cart", "catalog", "checkout", "gateway", "mail", "orders", "payments", "search", "shipping", "stock");
@@ -149,13 +150,15 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 }
             }
             if (second == 60) {
-                cluster.b
+                cluster.node("b")
                         .put("/api/v1/instances/ORDERS/orders-3/override?status=OUT_OF_SERVICE")
                         .expect(204);
             }
             if (second == 200) {
-                cluster.a.register(
-                        shop.get(0).withStatus(InstanceStatus.DOWN).withLastDirtyTimestamp(cluster.time.millis()));
+                cluster.node("a")
+                        .register(shop.get(0)
+                                .withStatus(InstanceStatus.DOWN)
+                                .withLastDirtyTimestamp(cluster.time.millis()));
             }
             cluster.time.pass(Duration.ofSeconds(1));
         }
@@ -163,9 +166,11 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
 
     @Test
     void each_view_has_labels_and_contrast_and_fits_a_phone(@TempDir Path folder) throws IOException {
-        try (PageCluster cluster = PageCluster.inVirtualTime(folder, "self-preservation.enabled=false")) {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 3)
+                .set("self-preservation.enabled=false")
+                .start()) {
             runShop(cluster);
-            open(cluster.a.url());
+            open(cluster.node("a").url());
             read("#applications", "1 expired", "1 down");
             take("applications");
             press("ORDERS");

@@ -1,7 +1,8 @@
-package io.rollcall.server.conformance.readers.cluster;
+package io.rollcall.server.conformance.readers.clients;
 
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -44,14 +45,6 @@ public final class NodeChoice {
                 cluster, 0, last -> random.nextInt(cluster.members().size()));
     }
 
-    /** Returns an HTTP request with a line such as {@code GET /path}. The body is JSON, or empty. */
-    public static byte[] request(String line, String json) {
-        String type = json.isEmpty() ? "" : "Content-Type: application/json\r\n";
-        return (line + " HTTP/1.1\r\nHost: localhost\r\nAccept: application/json\r\n" + type + "Content-Length: "
-                        + json.length() + "\r\n\r\n" + json)
-                .getBytes(StandardCharsets.US_ASCII);
-    }
-
     /** The node that answered last. */
     public VirtualNode node() {
         return cluster.members().get(last);
@@ -69,7 +62,7 @@ public final class NodeChoice {
 
     /** Sends a write to the nodes in turn. A paused node reads it when it wakes up. */
     public Optional<HttpAnswer> write(ToIntFunction<VirtualNode> port, String line, String json) {
-        byte[] request = request(line, json);
+        byte[] request = VirtualNode.request(line, json);
         return tryEach(node -> {
             if (node.isRunning()) {
                 return Optional.of(node.send(port.applyAsInt(node), request)).filter(answer -> answer.status() < 500);

@@ -1,9 +1,8 @@
-package io.rollcall.server.conformance.readers.cluster;
+package io.rollcall.server.node;
 
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.wire.MalformedMessageException;
 import io.rollcall.replication.wire.PeerRequest;
-import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.peers.PeerResource;
@@ -13,6 +12,7 @@ import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -28,16 +28,16 @@ import org.jspecify.annotations.Nullable;
 
 /** One node of the {@link VirtualCluster}. It keeps its ports and its data directory over restarts. */
 public final class VirtualNode {
-    /** Shorter than the default, to keep the test short. */
-    public static final int RESTART_GRACE_SECONDS = 20;
 
     public final int port = Ports.free();
     public final int nacosPort = Ports.freePair(1_000);
     public final int dnsPort = Ports.free();
 
+    final String name;
+
     private final int raftPort = Ports.free();
     private final VirtualCluster cluster;
-    private final String name;
+    private final Map<String, String> ownSettings = new HashMap<>();
     private final Path folder;
     private final Random seeds;
     private final Map<Integer, HttpConnection> connections = new HashMap<>();
@@ -56,21 +56,33 @@ public final class VirtualNode {
         this.seeds = new Random(seed);
     }
 
-    public void start() {
+    /** Adds settings of the form {@code key=value} for the next starts. */
+    public VirtualNode set(String... settings) {
+        ownSettings.putAll(LocalNode.settings(settings));
+        return this;
+    }
+
+    /** Turns Nacos, DNS and the Consul catalog on for the next starts. */
+    public VirtualNode serveAllProtocols() {
+        return set("nacos.port=" + nacosPort, "dns.port=" + dnsPort, "consul.enabled=true");
+    }
+
+    /** Starts without a move of the clock. To close the result is the same as {@link #stop}. */
+    public LocalNode start() {
         cluster.note(name + " starts");
         MemoryStore store = new MemoryStore(name, cluster.time, cluster.log);
         store.barrier().join();
         isDamaged = false;
-        start(store);
+        return start(store);
     }
 
-    /** Starts without the persistent entries, and with this state of the store. */
-    public void startDamaged(MemoryStore.Fault damage) {
+    /** Starts with an empty store in this state, which does not follow the log of the cluster. */
+    public LocalNode startWithOwnStore(MemoryStore.Fault damage) {
         cluster.note(name + " starts without its persistent entries: " + damage);
         MemoryStore store = new MemoryStore(name, cluster.time);
         store.simulate(damage);
         isDamaged = true;
-        start(store);
+        return start(store);
     }
 
     /** Stops the store of the running node, which keeps the entries that it has. */
@@ -80,28 +92,45 @@ public final class VirtualNode {
         local().store.simulate(MemoryStore.Fault.DIVERGED);
     }
 
-    private void start(MemoryStore store) {
+    private LocalNode start(MemoryStore store) {
         starts++;
         Map<String, String> settings = LocalNode.settings(
                 "name=" + name,
                 "port=" + port,
-                "nacos.port=" + nacosPort,
-                "dns.port=" + dnsPort,
-                "consul.enabled=true",
                 "data-dir=" + dataDir(),
-                "proxies.restart-grace=" + RESTART_GRACE_SECONDS + "s",
                 "cluster-secret-file=" + RollcallProcess.secretFile(folder),
                 "peers=" + ofAll(VirtualNode::url),
                 "raft.members=" + ofAll(member -> member.name + "@127.0.0.1:" + member.raftPort));
-        settings.putAll(cluster.settings);
-        // The network waits, so that no answer meets a node that counts as down.
-        cluster.withoutTraffic(() -> node = LocalNode.with(settings)
+        settings.putAll(ownSettings);
+        LocalNode.Setup setup = LocalNode.with(settings)
                 .on(cluster.time)
-                .onlyVirtualTime()
                 .store(store)
-                .simulated(cluster.transportOf(this), seeds.nextLong())
-                .start());
+                .simulated(cluster.transportOf(this), seeds.nextLong());
+        // The network waits, so that no answer meets a node that counts as down.
+        cluster.holdMessages();
+        try {
+            node = new Run(setup);
+        } finally {
+            cluster.releaseMessages();
+        }
         cluster.settle();
+        return local();
+    }
+
+    /** One run of the node. It leaves the network once its last messages have arrived. */
+    private final class Run extends LocalNode {
+        Run(Setup setup) {
+            super(setup);
+        }
+
+        @Override
+        public void close() {
+            super.close();
+            if (equals(VirtualNode.this.node)) {
+                VirtualNode.this.cluster.settle();
+                end();
+            }
+        }
     }
 
     private String ofAll(Function<VirtualNode, String> text) {
@@ -115,8 +144,6 @@ public final class VirtualNode {
     public void stop() {
         cluster.note(name + " stops");
         local().close();
-        cluster.settle();
-        end();
     }
 
     /** Ends the node so that neither its peers nor its data directory get anything from its stop. */
@@ -195,7 +222,7 @@ public final class VirtualNode {
         return starts;
     }
 
-    /** The running node, for barriers. Clients read and write only through its ports. */
+    /** The current run of the node. */
     public LocalNode local() {
         return Objects.requireNonNull(node, () -> name + " is down");
     }
@@ -222,10 +249,18 @@ public final class VirtualNode {
 
     /** Sends a request without a body, such as {@code GET /health/ready}, to the main port. */
     public HttpAnswer send(String line) {
-        return send(port, NodeChoice.request(line, ""));
+        return send(port, request(line, ""));
     }
 
-    String url() {
+    /** Returns an HTTP request with a line such as {@code GET /path}. The body is JSON, or empty. */
+    public static byte[] request(String line, String json) {
+        String type = json.isEmpty() ? "" : "Content-Type: application/json\r\n";
+        return (line + " HTTP/1.1\r\nHost: localhost\r\nAccept: application/json\r\n" + type + "Content-Length: "
+                        + json.length() + "\r\n\r\n" + json)
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    public String url() {
         return "http://127.0.0.1:" + port;
     }
 
@@ -254,15 +289,15 @@ public final class VirtualNode {
         LocalNode last = node;
         if (last != null) {
             end();
-            if (isPaused) {
-                last.resume();
-            }
+
             last.close();
         }
     }
 
     private void end() {
         node = null;
+        isPaused = false;
+        backlog.clear();
         for (HttpConnection connection : connections.values()) {
             try {
                 connection.close();
