@@ -1,12 +1,12 @@
 package io.rollcall.raft.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rollcall.raft.history.Linearizability;
 import io.rollcall.raft.history.Operation;
 import io.rollcall.raft.processes.HistoryRun.Result;
 import io.rollcall.raft.processes.StoreProcess.Reads;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,24 +17,20 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Histories of a register are linearizable in spite of losses, pauses, partitions and faulty disks, and the check finds stale reads
  * that a test provokes. {@code -Dhistories=200} sets the number of histories, {@code -Dseed=4711} the first seed.
  */
 @Tag("system")
-@TestInstance(Lifecycle.PER_CLASS)
 class HistoriesTest {
     private static final int HISTORIES = Integer.getInteger("histories", 1);
     private static final long SEED = Long.getLong("seed", 1);
@@ -59,21 +55,18 @@ class HistoriesTest {
         this.processes = new Processes(directory);
     }
 
-    @BeforeAll
+    @BeforeEach
     void start() {
         processes.startAll();
     }
 
     /** Saves the output and thread dumps of the members, which are lost when the members end. */
     private void report(ExtensionContext test, Throwable failure) throws Throwable {
-        if (failure instanceof TestAbortedException) {
-            throw failure;
-        }
         Path whole = Path.of("target", "histories", test.getRequiredTestMethod().getName());
         throw new AssertionError(failure.getMessage() + processes.report(whole), failure);
     }
 
-    @AfterAll
+    @AfterEach
     void close() {
         processes.close();
         asking.shutdownNow();
@@ -162,7 +155,6 @@ class HistoriesTest {
                 history.add(Operation.read(invoked, System.nanoTime(), words.length > 1 ? words[1] : null));
             }
         }
-        processes.heal();
         return history;
     }
 
@@ -173,8 +165,8 @@ class HistoriesTest {
     }
 
     @Test
+    @LongRun
     void stale_reads_that_are_planted_are_found_in_histories() throws Exception {
-        assumeTrue(HISTORIES > MANY, "needs -Dhistories=11 or more");
         processes.answerReads(Reads.AT_ONCE);
         for (int i = 0; i < MANY; i++) {
             Result result =

@@ -13,27 +13,27 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.cloud.client.ServiceInstance;
 
-/** The few tests of the real jar that each build runs: three processes replicate, serve Spring, and survive a kill. */
+/** The one scenario with the real jar that each build runs: three processes replicate, serve Spring, and survive a kill. */
 class JarIT {
     private static final Duration LEASE = Duration.ofHours(1);
 
     @AutoClose
-    private static ProcessCluster cluster;
+    private ProcessCluster cluster;
 
-    @BeforeAll
-    static void start(@TempDir Path folder) {
+    @BeforeEach
+    void start(@TempDir Path folder) {
         cluster = new ProcessCluster(folder)
                 .persistent()
                 .with("start.warm-up=0s", "limits.body-time=5m")
                 .start();
     }
 
-    private static void awaitEverywhere(String id, boolean isShown) {
+    private void awaitEverywhere(String id, boolean isShown) {
         cluster.nodes.forEach(
                 node -> Eventually.asserted(() -> assertThat(node.instances().map(ids -> ids.contains(id)))
                         .as("%s at %s", id, node)
@@ -48,7 +48,13 @@ class JarIT {
     }
 
     @Test
-    void a_registration_and_a_cancel_reach_all_nodes() {
+    void three_nodes_replicate_serve_spring_and_survive_a_kill() {
+        assertReplicates();
+        assertServesSpring();
+        assertEntrySurvivesKills();
+    }
+
+    private void assertReplicates() {
         FleetInstance instance = FleetInstance.of("replicated", LEASE);
 
         assertThat(status(cluster.a, "POST", "/eureka/apps/FLEET", instance.json()))
@@ -61,8 +67,7 @@ class JarIT {
         awaitEverywhere(instance.id(), false);
     }
 
-    @Test
-    void a_spring_application_registers_finds_an_instance_of_another_node_and_cancels() {
+    private void assertServesSpring() {
         InstanceBody orders =
                 InstanceBody.up("ORDERS", "o-1").with("leaseInfo", Map.of("durationInSecs", LEASE.toSeconds()));
         assertThat(status(cluster.b, "POST", "/eureka/apps/ORDERS", orders.json()))
@@ -79,8 +84,7 @@ class JarIT {
         awaitEverywhere("shop-1", false);
     }
 
-    @Test
-    void a_persistent_write_survives_a_kill_of_all_nodes() {
+    private void assertEntrySurvivesKills() {
         LedgerEntry entry = new LedgerEntry("kept", 1);
         entry.awaitPut(cluster.a);
 

@@ -25,20 +25,15 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Rollcall's client library watches three real nodes while they are killed and restarted. It continues where it was,
- * and never loses a live instance. Each test but the last leaves the nodes as it found them.
+ * and never loses a live instance.
  */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 class ClientWatchIT {
     private static final Duration LEASE = Duration.ofMinutes(1);
@@ -50,32 +45,32 @@ class ClientWatchIT {
     private static final Backoff SOON_AGAIN = new Backoff(Duration.ofMillis(100), Duration.ofMillis(500));
 
     @AutoClose
-    private static ProxyNetwork network;
+    private ProxyNetwork network;
 
     @AutoClose
-    private static ProcessCluster cluster;
+    private ProcessCluster cluster;
 
     @AutoClose
-    private static Traffic fleet;
+    private Traffic fleet;
 
     @AutoClose
     private RegistryClient client;
 
     private Losses losses;
 
-    @BeforeAll
-    static void start(@TempDir Path folder) {
+    @BeforeEach
+    void start(@TempDir Path folder) {
         network = new ProxyNetwork();
-        // The nodes must restart empty. A last list can have an instance that was cancelled just before a kill.
+        // The nodes must restart empty, so that only the client can keep the list.
         cluster = new ProcessCluster(folder, network)
                 .persistent()
                 .with("sync.timeout=2m", "remember=false")
                 .start();
         fleet = Traffic.of(12, LEASE, cluster.nodes);
+        watch();
     }
 
-    @BeforeEach
-    void watch() {
+    private void watch() {
         cluster.awaitShown(fleet.ids());
         // The first watch of a node can take longer than a client waits before it polls.
         for (RollcallProcess node : List.of(cluster.a, cluster.b)) {
@@ -118,7 +113,7 @@ class ClientWatchIT {
         Eventually.until("the entry " + id, () -> number(id).isPresent());
     }
 
-    private static void cancel(String id) {
+    private void cancel(String id) {
         new LedgerEntry(id, 0).awaitCancel(cluster.a);
     }
 
@@ -185,11 +180,10 @@ class ClientWatchIT {
         Eventually.until("the end of the missed", () -> !ids().contains("missed"));
         Eventually.asserted(() -> assertThat(losses.ids).containsOnly("gone", "missed"));
         assertNothingWholeSince(before, client.counts());
-        cancel("kept");
     }
 
     /** Waits for the refusal by node a. On a busy machine, its first answers may come too late. */
-    private static void awaitRefused(String path) {
+    private void awaitRefused(String path) {
         Eventually.until("503 for " + path, () -> {
             int status = cluster.a.status("GET", path, "");
             assertThat(status).isIn(0, 503);
@@ -197,12 +191,7 @@ class ClientWatchIT {
         });
     }
 
-    /**
-     * Runs last: its nodes repair their records after the isolation, and a node that has done so answers resumed watches
-     * with the whole list for ten minutes.
-     */
     @Test
-    @Order(Integer.MAX_VALUE)
     void a_node_that_is_not_synchronized_removes_no_instance_from_a_client() {
         put("stays");
         cluster.a.kill();
@@ -250,7 +239,6 @@ class ClientWatchIT {
         Eventually.until("trust", () -> !client.freshness().stale());
         assertThat(number("stands")).contains("1");
         assertThat(losses.ids).doesNotContain("stands");
-        cancel("stands");
     }
 
     /** Collects the instances that the client has reported as gone. */

@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,12 +35,12 @@ class RollingDeployTest {
     private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
     private static final Duration WAIT = Duration.ofMinutes(1);
 
-    private static final List<LocalNode> nodes = new ArrayList<>();
-    private static final List<String> servers = new ArrayList<>();
-    private static ProxyNetwork network;
+    private final List<LocalNode> nodes = new ArrayList<>();
+    private final List<String> servers = new ArrayList<>();
+    private ProxyNetwork network;
 
-    @BeforeAll
-    static void start(@TempDir Path folder) {
+    @BeforeEach
+    void start(@TempDir Path folder) {
         network = new ProxyNetwork();
         for (String name : ClusterNetwork.NODES) {
             String peers = ClusterNetwork.NODES.stream()
@@ -57,30 +56,28 @@ class RollingDeployTest {
             nodes.add(node);
             servers.add(node.serviceUrl());
         }
+        awaitConnected();
+        network.delay(BETWEEN_NODES);
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         nodes.forEach(LocalNode::close);
         network.close();
     }
 
-    @BeforeEach
-    void connect() {
-        network.heal();
+    private void awaitConnected() {
         Eventually.asserted(() -> assertThat(nodes).allSatisfy(node -> {
             node.get("/health/ready").expect(200);
             assertThat(isWhole(node)).isTrue();
-            assertThat(node.watches.watchers()).as("watchers of earlier tests").isZero();
         }));
-        network.delay(BETWEEN_NODES);
     }
 
     private static boolean isWhole(LocalNode node) {
         return node.json("/api/v1/cluster").at("/mesh/whole").asBoolean();
     }
 
-    private static void assertOverrideEverywhere(DeployedShop shop, InstanceStatus override) {
+    private void assertOverrideEverywhere(DeployedShop shop, InstanceStatus override) {
         assertThat(nodes)
                 .extracting(node -> node.held(shop.key()).overriddenStatus())
                 .containsOnly(override);
@@ -102,7 +99,7 @@ class RollingDeployTest {
     }
 
     /** Drains and stops one of two instances, and starts its successor. */
-    private static DeployedShop replace(DeployedShop old, String id, ShopCallers callers) {
+    private DeployedShop replace(DeployedShop old, String id, ShopCallers callers) {
         callers.awaitKnown(2, 2, 2);
 
         Drained drained = old.client.drain(WAIT);
@@ -131,7 +128,7 @@ class RollingDeployTest {
     }
 
     /** Stops an instance when its own node knows that it leaves, and the change is still on its way to the others. */
-    private static void assertCallsFail(String app, Consumer<RegistryClient> leave) {
+    private void assertCallsFail(String app, Consumer<RegistryClient> leave) {
         try (DeployedShop shop = new DeployedShop(app, "leaves", servers.subList(0, 1));
                 ShopCallers callers = new ShopCallers(app, servers)) {
             network.isolate("a");

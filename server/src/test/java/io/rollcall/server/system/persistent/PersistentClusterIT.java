@@ -14,12 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, and ephemeral clients see no error.
  */
 @Tag("system")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PersistentClusterIT {
     private static final int WRITERS = 4;
     private static final int CLIENTS = 30;
@@ -35,16 +31,14 @@ class PersistentClusterIT {
     private static final String[] STANDING = {"standing-0", "standing-1", "standing-2"};
 
     @AutoClose
-    private static ProcessCluster cluster;
+    private ProcessCluster cluster;
 
-    @BeforeAll
-    static void start(@TempDir Path folder) {
+    @BeforeEach
+    void start(@TempDir Path folder) {
         cluster = new ProcessCluster(folder).persistent().start();
     }
 
-    /** Runs last, because it leaves one node only. */
     @Test
-    @Order(Integer.MAX_VALUE)
     void all_nodes_list_each_entry_and_without_a_quorum_only_persistent_writes_are_refused() {
         for (RollcallProcess node : cluster.nodes) {
             LedgerEntry entry = new LedgerEntry("at-" + node, 1);

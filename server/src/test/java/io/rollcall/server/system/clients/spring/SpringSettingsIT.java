@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,13 +22,13 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 @Tag("system")
 class SpringSettingsIT {
     @AutoClose
-    private static final RollcallProcess one = new RollcallProcess();
+    private final RollcallProcess one = new RollcallProcess();
 
     @AutoClose
-    private static final RollcallProcess other = new RollcallProcess();
+    private final RollcallProcess other = new RollcallProcess();
 
-    @BeforeAll
-    static void start() {
+    @BeforeEach
+    void start() {
         Stream.of(one, other).forEach(RollcallProcess::start);
         Stream.of(one, other).forEach(RollcallProcess::awaitReady);
     }
