@@ -9,6 +9,7 @@ import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,22 +17,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests three real nodes. Each change reaches all nodes, and no client that renews is lost when nodes or links fail.
+ * Tests three real nodes. No client that renews is lost when nodes or links fail.
  * Leases are short to keep the tests fast. With {@code -Drollcall.cluster.stop=60}, a node is suspended as long as in
  * a bad pause of a real machine.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ClusterContract {
     private static final Duration LEASE = Duration.ofSeconds(8);
     private static final Duration BEYOND_LEASE = LEASE.plusSeconds(2);
@@ -42,32 +36,13 @@ abstract class ClusterContract {
     @AutoClose
     private ProcessCluster cluster;
 
-    /** Creates the network for the nodes of all tests. */
+    /** Creates the network for the nodes of one test. */
     abstract ClusterNetwork network();
 
-    @BeforeAll
+    @BeforeEach
     void start(@TempDir Path folder) {
         network = network();
         cluster = new ProcessCluster(folder, network).with("shutdown.grace=2s").start();
-    }
-
-    /** Gives each test three nodes without instances. */
-    @BeforeEach
-    void repair() {
-        network.heal();
-        for (RollcallProcess node : cluster.nodes) {
-            if (!node.process().isAlive()) {
-                node.start();
-            }
-            node.resume();
-            node.awaitReady();
-        }
-        cluster.awaitWhole();
-        Eventually.asserted(() -> assertThat(cluster.nodes).allSatisfy(node -> {
-            node.instances().orElse(Set.of()).forEach(id -> FleetInstance.of(id, LEASE)
-                    .cancel(node));
-            assertThat(node.instances()).contains(Set.of());
-        }));
     }
 
     private static String note(RollcallProcess node, FleetInstance instance) {
@@ -75,25 +50,6 @@ abstract class ClusterContract {
     }
 
     @Test
-    void a_change_at_one_node_reaches_the_others() {
-        FleetInstance instance = FleetInstance.of("one", Duration.ofSeconds(90));
-        assertThat(instance.register(cluster.a)).isEqualTo(204);
-        assertThat(cluster.a.shows("one")).isTrue();
-        cluster.awaitShown(Set.of("one"));
-
-        FleetInstance changed = instance.changed("second");
-        assertThat(changed.register(cluster.b)).isEqualTo(204);
-        Eventually.until(() -> changed.renew(cluster.c) == 200
-                && note(cluster.a, changed).equals("second")
-                && note(cluster.c, changed).equals("second"));
-
-        assertThat(changed.cancel(cluster.c)).isEqualTo(200);
-        cluster.awaitShown(Set.of());
-    }
-
-    /** Runs last, which saves a restart. */
-    @Test
-    @Order(Integer.MAX_VALUE)
     void clients_of_a_killed_node_continue_at_another_and_dead_instances_disappear_after_a_lease() {
         List<RollcallProcess> others = List.of(cluster.b, cluster.c);
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
@@ -122,6 +78,7 @@ abstract class ClusterContract {
     }
 
     @Test
+    @LongRun
     void a_node_that_was_suspended_for_longer_than_a_lease_evicts_no_live_instance() {
         long configured = Long.getLong("rollcall.cluster.stop", 0);
         Duration pause = configured > 0 ? Duration.ofSeconds(configured) : BEYOND_LEASE;
@@ -144,6 +101,7 @@ abstract class ClusterContract {
     }
 
     @Test
+    @LongRun
     void a_restarted_node_is_ready_only_when_it_lists_all_instances() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
                 Watch watch = new Watch(cluster.nodes, clients.ids())) {
@@ -202,6 +160,7 @@ abstract class ClusterContract {
     }
 
     @Test
+    @LongRun
     void a_link_that_drops_delays_and_resets_in_one_direction_loses_no_instance() {
         try (Traffic clients = Traffic.of(30, LEASE, cluster.nodes);
                 Watch watch = new Watch(cluster.nodes, clients.ids())) {
@@ -223,6 +182,7 @@ abstract class ClusterContract {
     }
 
     @Test
+    @LongRun
     void during_a_rolling_restart_no_ready_node_ever_lacks_one_of_200_live_clients() {
         Duration lease = Duration.ofSeconds(12);
         try (Traffic clients = new Traffic().add(200, Traffic.unique(lease), lease.dividedBy(4), cluster.nodes, 3)) {

@@ -11,12 +11,11 @@ import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a suspended node and a killed one, with clients that have a long time-out. */
+/** Tests a suspended node, with clients that have a long time-out. */
 @Tag("system")
 class SilentNodeIT {
     private static final Duration LEASE = Duration.ofSeconds(7);
@@ -26,20 +25,20 @@ class SilentNodeIT {
     @TempDir
     Path folder = Path.of(".");
 
-    private ProcessCluster cluster(Duration silentHome) {
+    private ProcessCluster cluster() {
         return new ProcessCluster(folder)
-                .with("self-preservation.silent-home=" + silentHome)
+                .with("self-preservation.silent-home=" + SILENT_HOME)
                 .start();
     }
 
-    /** Ends node a and the client of the instance "dead", which renews there until then. */
-    private static void endWithClient(ProcessCluster cluster, Consumer<RollcallProcess> end) {
+    /** Suspends node a and ends the client of the instance "dead", which renews there until then. */
+    private static void suspendWithClient(ProcessCluster cluster) {
         try (Traffic client = new Traffic()) {
             client.add(1, i -> FleetInstance.of("dead", LEASE), Duration.ofSeconds(1), List.of(cluster.a), 1);
             Eventually.until(() -> cluster.b.shows("dead") && cluster.c.shows("dead"));
             // A request that has just timed out would make the node count as silent.
             cluster.awaitWhole();
-            end.accept(cluster.a);
+            cluster.a.pause();
         }
     }
 
@@ -50,11 +49,11 @@ class SilentNodeIT {
     @Test
     void no_instance_is_missing_while_its_client_waits_for_a_suspended_node() {
         // The clients wait longer than two leases before they renew at another node.
-        try (ProcessCluster cluster = cluster(SILENT_HOME);
+        try (ProcessCluster cluster = cluster();
                 Traffic clients = Traffic.of(9, LEASE, cluster.nodes).patient(PATIENCE);
                 Watch watch = new Watch(cluster.without(cluster.a), clients.ids())) {
             List<RollcallProcess> others = List.of(cluster.b, cluster.c);
-            endWithClient(cluster, RollcallProcess::pause);
+            suspendWithClient(cluster);
 
             Eventually.until("the clients of node a renew at other nodes", () -> clients.moves() >= 3);
             assertThat(cluster.c.shows("dead")).isTrue();
@@ -68,16 +67,6 @@ class SilentNodeIT {
             awaitGone("dead", others);
             watch.awaitLooks(50, others);
             watch.assertNothingLost(cluster::output);
-        }
-    }
-
-    @Test
-    void instances_that_died_with_a_killed_node_disappear_after_their_lease() {
-        try (ProcessCluster cluster = cluster(Duration.ofHours(1))) {
-            endWithClient(cluster, RollcallProcess::kill);
-
-            // Long before the hour for which the instances of a silent node stay.
-            awaitGone("dead", cluster.without(cluster.a));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.server.system.clients.spring.SpringClient;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One of three nodes is suspended under Spring Cloud applications with default time-outs. They wait for its answer for
- * minutes before they use another node, and the other nodes must list all of them during that time. With {@code -Dlong},
- * leases have their default length too.
+ * minutes before they use another node, and the other nodes must list all of them during that time.
  */
 @Tag("system")
+@LongRun
 class SuspendedNodeIT {
-    private static final int LEASE_SECONDS = Boolean.getBoolean("long") ? 90 : 10;
+    private static final int LEASE_SECONDS = 90;
     private static final int SUSPENDED_SECONDS = LEASE_SECONDS * 5 / 2;
     private static final int APPLICATIONS = 6;
 

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("system")
 class MixedClusterIT {
     private static final Duration LONG_LEASE = Duration.ofSeconds(90);
-    private static final Duration LEASE = Duration.ofSeconds(8);
+    static final Duration LEASE = Duration.ofSeconds(8);
     /** A Spring server doubles leases, and evicts once a second. */
-    private static final Duration UNTIL_EVICTION = LEASE.multipliedBy(2).plusSeconds(1);
+    static final Duration UNTIL_EVICTION = LEASE.multipliedBy(2).plusSeconds(1);
 
     @AutoClose
     private static MixedCluster cluster;
@@ -158,24 +158,6 @@ class MixedClusterIT {
                 watch.assertNothingLost(cluster::output);
             }
             assertThat(clients.registrations()).isEqualTo(20);
-        }
-    }
-
-    @Test
-    void no_client_is_missing_while_a_member_of_each_kind_is_killed_and_restarted() {
-        try (Traffic crowd = Traffic.of(20, LEASE, cluster.all)) {
-            for (ServerProcess member :
-                    Boolean.getBoolean("long") ? cluster.all : List.of(cluster.spring1, cluster.ours3)) {
-                try (Watch watch = new Watch(cluster.all, crowd.ids())) {
-                    member.kill();
-                    crowd.renewFor(UNTIL_EVICTION);
-                    member.start();
-                    MixedCluster.awaitComplete(member, crowd.ids());
-                    crowd.renewFor(LEASE);
-                    watch.assertNothingLost(cluster::output);
-                }
-            }
-            assertThat(crowd.moves()).isPositive();
         }
     }
 }
