@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rollcall.server.process.Shell;
-import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.PrivateRepository;
 import io.rollcall.testkit.TestProcess;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code calls*} counts answers, and runs once, so that a failed call is noticed.
  */
 @Tag("system")
-@LongRun
 class TutorialIT {
     private static final Guide TUTORIAL = new Guide("docs/tutorial.md");
 

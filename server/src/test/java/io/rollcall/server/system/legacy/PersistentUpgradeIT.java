@@ -13,7 +13,7 @@ import io.rollcall.server.process.traffic.LedgerWriters;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestAuthority;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,12 +95,19 @@ class PersistentUpgradeIT {
     }
 
     @ParameterizedTest(name = "from {0}, with TLS: {1}")
-    @CsvSource({"SECOND,true,false", "FIRST,false,false", "SECOND,false,true", "FIRST,true,true"})
-    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(
-            RollcallJar old, boolean tls, boolean isLong) {
-        if (isLong) {
-            Needs.longRun();
-        }
+    @CsvSource({"SECOND,true", "FIRST,false"})
+    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(RollcallJar old, boolean tls) {
+        upgradeAndRollOneBack(old, tls);
+    }
+
+    @LongRun
+    @ParameterizedTest(name = "from {0}, with TLS: {1}")
+    @CsvSource({"FOURTH,true", "SECOND,false", "FIRST,true"})
+    void an_upgrade_loses_no_write_with_the_other_setting_of_tls(RollcallJar old, boolean tls) {
+        upgradeAndRollOneBack(old, tls);
+    }
+
+    private void upgradeAndRollOneBack(RollcallJar old, boolean tls) {
         try (ProcessCluster cluster = new ProcessCluster(folder)
                 .persistent()
                 .of(old)
@@ -116,12 +124,19 @@ class PersistentUpgradeIT {
         }
     }
 
+    @Test
+    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens() {
+        upgradeAndRollAllBack(RollcallJar.FOURTH);
+    }
+
+    @LongRun
     @ParameterizedTest(name = "from {0}")
     @EnumSource(names = {"THIRD", "SECOND", "FIRST"})
-    void both_kinds_of_writes_go_on_during_an_upgrade_and_a_rollback_and_the_old_data_opens(RollcallJar old) {
-        if (old != RollcallJar.THIRD) {
-            Needs.longRun();
-        }
+    void both_kinds_of_writes_go_on_during_an_upgrade_from_an_older_release(RollcallJar old) {
+        upgradeAndRollAllBack(old);
+    }
+
+    private void upgradeAndRollAllBack(RollcallJar old) {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).persistent().of(old).start()) {
             String identity;

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe for two regions in {@code docs/regions.md}, with real clients and servers. */
 @Tag("system")
-@LongRun
 class TwoRegionsIT {
     private static final String FALLBACK = "fallback=public=";
 
@@ -104,6 +103,7 @@ class TwoRegionsIT {
     }
 
     @Test
+    @LongRun
     void a_cancelled_instance_stays_gone_through_restarts_and_a_cut_link() throws IOException {
         try (RollcallProcess east = new RollcallProcess();
                 RollcallProcess west = new RollcallProcess();
@@ -141,6 +141,7 @@ class TwoRegionsIT {
     }
 
     @Test
+    @LongRun
     void a_eureka_server_serves_as_the_remote() throws IOException {
         try (SpringEurekaServer west = new SpringEurekaServer().started();
                 RollcallProcess east = new RollcallProcess(
