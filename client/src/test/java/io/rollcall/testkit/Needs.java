@@ -43,11 +43,6 @@ public final class Needs {
         that(System.getProperty("user.name").equals("root"), "only root can " + purpose + ". Run Maven with sudo");
     }
 
-    /** Skips a test that takes minutes, or that only repeats another one, unless {@code -Dlong} asks for it. */
-    public static void longRun() {
-        that(Boolean.getBoolean("long"), "they take minutes, or repeat other tests. Add -Dlong");
-    }
-
     /** Requires a condition. The advice says what is missing, and how to get it. */
     public static void that(boolean isThere, String advice) {
         if (!isThere) {

@@ -2,7 +2,7 @@ package io.rollcall.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +23,7 @@ import org.opentest4j.TestAbortedException;
  * one. {@code -Dcell=4.2.1,25,secured} names one combination, and {@code -Dcell=25} all with Java 25.
  */
 @Tag("system")
+@LongRun
 class SampleIT {
     @TempDir
     private static Path folder = Path.of(".");
@@ -58,9 +59,6 @@ class SampleIT {
 
     @BeforeAll
     static void install() throws IOException {
-        if (System.getProperty("cell") == null) {
-            Needs.longRun();
-        }
         sample = new InstalledSample(folder);
     }
 

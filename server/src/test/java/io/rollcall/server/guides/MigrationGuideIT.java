@@ -168,6 +168,7 @@ class MigrationGuideIT {
 
     @Test
     @Order(1)
+    @Tag("also-long") // The last test needs the blocks of this one.
     void the_short_migration_and_its_reversal() {
         try (Migration migration = new Migration(List.of("old-1"))) {
             migration.carryOut("short-node", "short-import");

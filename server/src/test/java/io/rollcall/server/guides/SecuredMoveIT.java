@@ -9,7 +9,7 @@ import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.server.process.traffic.ShowsInstances;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -23,9 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Secures a running cluster with the steps of the security page, and undoes them, while clients renew and read. None
@@ -119,12 +118,18 @@ class SecuredMoveIT {
         return Stream.concat(ids.stream(), Stream.of("entry")).collect(Collectors.toSet());
     }
 
-    @ParameterizedTest(name = "from {0}")
-    @EnumSource(names = {"CURRENT", "FIRST"})
-    void no_request_fails_while_a_cluster_is_secured_and_opened_again(RollcallJar before) throws IOException {
-        if (before == RollcallJar.FIRST) {
-            Needs.longRun();
-        }
+    @Test
+    void no_request_fails_while_a_cluster_is_secured_and_opened_again() throws IOException {
+        secureAndOpen(RollcallJar.CURRENT);
+    }
+
+    @Test
+    @LongRun
+    void no_request_fails_while_a_cluster_of_the_first_release_is_secured() throws IOException {
+        secureAndOpen(RollcallJar.FIRST);
+    }
+
+    private void secureAndOpen(RollcallJar before) throws IOException {
         HttpClient client = prepare();
         String peers = cluster.nodes.stream().map(RollcallProcess::url).collect(Collectors.joining(","));
         Map<String, String> open = Map.of("bind", "0.0.0.0", "insecure", "true", "peers", peers);

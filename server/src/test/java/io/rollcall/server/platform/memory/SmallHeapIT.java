@@ -8,7 +8,6 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.LongRun;
-import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.RawRequest;
 import io.rollcall.testkit.TestIdentity;
@@ -75,12 +74,19 @@ class SmallHeapIT {
         return mib;
     }
 
+    @Test
+    void a_node_survives_the_reads_of_all_protocols_and_slow_readers() throws IOException {
+        assertSurvivesReads(HeapReads.Shape.LARGE_INSTANCES);
+    }
+
+    @LongRun
     @ParameterizedTest
-    @EnumSource(HeapReads.Shape.class)
-    void a_node_survives_the_reads_of_all_protocols_and_slow_readers(HeapReads.Shape shape) throws IOException {
-        if (shape != HeapReads.Shape.LARGE_INSTANCES) {
-            Needs.longRun();
-        }
+    @EnumSource(names = "LARGE_INSTANCES", mode = EnumSource.Mode.EXCLUDE)
+    void a_node_survives_the_reads_of_other_shapes_of_lists(HeapReads.Shape shape) throws IOException {
+        assertSurvivesReads(shape);
+    }
+
+    private void assertSurvivesReads(HeapReads.Shape shape) throws IOException {
         try (HeapReads reads = new HeapReads(node.port());
                 TestProcess process = ready(start(node, HeapReads.HEAP_MIB, reads.settings()))) {
             try {

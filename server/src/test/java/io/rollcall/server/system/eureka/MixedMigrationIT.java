@@ -6,7 +6,7 @@ import io.rollcall.server.process.ServerProcess;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.server.system.clients.spring.SpringClient;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that use Spring Cloud's own client. At every moment, every ready server lists all of them.
  */
 @Tag("system")
+@LongRun // MigrationGuideIT takes the same steps, without Spring applications.
 class MixedMigrationIT {
     private static final int CLIENTS = 50;
     private static final Duration LEASE = Duration.ofSeconds(6);
@@ -38,8 +39,6 @@ class MixedMigrationIT {
 
     @Test
     void no_client_is_missing_during_a_migration_and_its_reversal(@TempDir Path folder) {
-        // MigrationGuideIT takes the same steps, without Spring applications.
-        Needs.longRun();
         try (MixedCluster cluster = new MixedCluster(folder)) {
             ServerProcess old1 = cluster.spring1;
             ServerProcess old2 = cluster.spring2;

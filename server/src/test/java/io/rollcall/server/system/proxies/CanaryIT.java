@@ -6,7 +6,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
-import io.rollcall.testkit.Needs;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The starter, Spring Cloud Alibaba and HAProxy follow the weight that an operator sets. */
 @Tag("system")
+@LongRun
 class CanaryIT {
     /** The standard deviation of a tenth of these calls is 6. A sample outside the bounds is drawn again. */
     private static final int CALLS = 400;
@@ -28,7 +29,6 @@ class CanaryIT {
     @Test
     void each_caller_sends_a_tenth_to_the_light_instance_also_after_a_rolling_restart(@TempDir Path folder)
             throws Exception {
-        Needs.longRun();
         try (ProcessCluster cluster = new ProcessCluster(folder);
                 SpringCallers spring = new SpringCallers(folder);
                 ProxyPrograms programs = new ProxyPrograms(folder);
