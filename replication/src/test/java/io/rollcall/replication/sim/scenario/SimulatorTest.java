@@ -37,6 +37,7 @@ class SimulatorTest {
 
     @Test
     @Tag("system")
+    @Tag("coverage")
     void the_rules_hold_in_enough_runs_to_use_every_mechanism() {
         int count = Math.max(40, Integer.getInteger("seeds", 0));
         Map<String, Long> counters = new TreeMap<>(run(FIRST, count).counters());
