@@ -60,6 +60,11 @@
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <ratis.version>3.3.0</ratis.version>
+    <!-- The ones that Ratis, Jersey, Woodstox and Jackson are built with. -->
+    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+    <jaxrs.version>3.1.0</jaxrs.version>
+    <stax2.version>4.3.0</stax2.version>
+    <snakeyaml.version>2.5</snakeyaml.version>
     <!-- For the Nacos port. Ratis has its own copy, which only members of the cluster reach. -->
     <grpc.version>1.86.0</grpc.version>
     <!-- The one that this gRPC is built with. -->
@@ -80,9 +85,17 @@
     <selenium.version>4.52.0</selenium.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <surefire.version>3.5.5</surefire.version>
+    <!-- The starter is compiled with these. The profiles of client/spring-test name the others that it runs with. -->
+    <spring.boot.version>3.5.16</spring.boot.version>
+    <spring.cloud.version>2025.0.0</spring.cloud.version>
+    <spring.admin.version>3.5.9</spring.admin.version>
+    <spring.jackson.version>2.21.4</spring.jackson.version>
+    <spring.logback.version>1.5.34</spring.logback.version>
     <!-- Real Eureka clients for the interop tests; Boot's version is the one this line of Spring Cloud is built on. -->
     <spring.eureka.version>4.3.1</spring.eureka.version>
-    <spring.boot.version>3.5.8</spring.boot.version>
+    <eureka.boot.version>3.5.8</eureka.boot.version>
     <netflix.eureka.version>2.0.5</netflix.eureka.version>
     <!-- The newest that still runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -166,6 +179,31 @@
         <artifactId>ratis-grpc</artifactId>
         <version>${ratis.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-thirdparty-misc</artifactId>
+        <version>${ratis.thirdparty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.grizzly</groupId>
+        <artifactId>grizzly-http</artifactId>
+        <version>${grizzly.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.glassfish.grizzly</groupId>
+        <artifactId>grizzly-http-server</artifactId>
+        <version>${grizzly.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.ws.rs</groupId>
+        <artifactId>jakarta.ws.rs-api</artifactId>
+        <version>${jaxrs.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-api</artifactId>
+        <version>${grpc.version}</version>
+      </dependency>
       <!-- The shaded form: the Spring clients of the tests need another line of Netty. -->
       <dependency>
         <groupId>io.grpc</groupId>
@@ -177,7 +215,7 @@
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>
           </exclusion>
-          <!-- Annotations for the build of gRPC and Guava, and two empty jars. -->
+          <!-- Annotations for the build of gRPC, and an empty jar. -->
           <exclusion>
             <groupId>com.google.android</groupId>
             <artifactId>annotations</artifactId>
@@ -185,14 +223,6 @@
           <exclusion>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>animal-sniffer-annotations</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.google.j2objc</groupId>
-            <artifactId>j2objc-annotations</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.google.guava</groupId>
-            <artifactId>listenablefuture</artifactId>
           </exclusion>
           <exclusion>
             <groupId>io.grpc</groupId>
@@ -209,6 +239,17 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+        <exclusions>
+          <!-- Annotations for the build of Guava, and an empty jar. -->
+          <exclusion>
+            <groupId>com.google.j2objc</groupId>
+            <artifactId>j2objc-annotations</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>listenablefuture</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -228,6 +269,11 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
+        <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
       </dependency>
       <dependency>
@@ -338,7 +384,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>${surefire.version}</version>
           <configuration>
             <argLine>${test.jvm.flags} -Djunit.jupiter.execution.timeout.default=${test.limit}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -351,7 +397,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>${surefire.version}</version>
           <configuration>
             <argLine>${test.jvm.flags}</argLine>
             <runOrder>alphabetical</runOrder>
@@ -395,6 +441,11 @@
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -569,7 +620,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.1</version>
             <executions>
               <execution>
                 <id>central-requirements</id>
@@ -662,7 +712,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Pchecks, with JDK 17: compiler warnings, Error Prone, NullAway and the format of the code. -->
+    <!-- mvn verify -Pchecks, with JDK 17: compiler warnings, Error Prone, NullAway, format and dependencies. -->
     <profile>
       <id>checks</id>
       <build>
@@ -703,6 +753,39 @@
                   <goal>check</goal>
                 </goals>
                 <phase>process-sources</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Each module declares the libraries that its classes use, and no others. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <configuration>
+              <failOnWarning>true</failOnWarning>
+              <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
+              <!-- The scope `test` would hide a library that another one needs at run time. -->
+              <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+              <ignoredDependencies>
+                <!-- Spring, JUnit and Selenium each have bundles, such as starters, which stand for their parts. -->
+                <ignored>org.springframework*</ignored>
+                <ignored>org.junit.jupiter</ignored>
+                <ignored>org.opentest4j</ignored>
+                <ignored>org.seleniumhq.selenium</ignored>
+              </ignoredDependencies>
+              <ignoredUnusedDeclaredDependencies>
+                <!-- The analysis misses annotations of types and packages. -->
+                <ignored>org.jspecify</ignored>
+                <!-- These only set the order of the build. -->
+                <ignored>io.rollcall::pom</ignored>
+              </ignoredUnusedDeclaredDependencies>
+            </configuration>
+            <executions>
+              <execution>
+                <id>declared-dependencies</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>analyze-only</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>
@@ -779,6 +862,7 @@
     <profile>
       <id>system</id>
       <modules>
+        <module>server/reference/versions</module>
         <module>server/reference</module>
         <module>server/reference/consul</module>
         <module>server/reference/nacos</module>
@@ -798,6 +882,7 @@
         </property>
       </activation>
       <modules>
+        <module>server/reference/versions</module>
         <module>server/reference</module>
       </modules>
     </profile>

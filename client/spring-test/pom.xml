@@ -14,13 +14,10 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <spring.boot.version>3.5.16</spring.boot.version>
-    <spring.cloud.version>2025.0.0</spring.cloud.version>
-    <spring.admin.version>3.5.9</spring.admin.version>
     <servlet.gateway>spring-cloud-starter-gateway-server-webmvc</servlet.gateway>
     <!-- Those of this Spring Boot instead of the server's: users have them too. -->
-    <jackson.version>2.21.4</jackson.version>
-    <logback.version>1.5.34</logback.version>
+    <jackson.version>${spring.jackson.version}</jackson.version>
+    <logback.version>${spring.logback.version}</logback.version>
   </properties>
 
   <dependencyManagement>
@@ -177,6 +174,26 @@
       </dependencies>
     </profile>
     <profile>
+      <id>checks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <configuration>
+              <ignoredDependencies combine.children="append">
+                <!-- Spring's starters bring these, in the versions of the application. -->
+                <ignored>io.projectreactor</ignored>
+                <ignored>org.apache.tomcat.embed</ignored>
+                <ignored>com.fasterxml.jackson.core:jackson-databind</ignored>
+                <ignored>de.codecentric</ignored>
+              </ignoredDependencies>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>system</id>
       <build>
         <plugins>
@@ -236,7 +253,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The same tests with other versions of Spring Boot. The script `matrix` runs all. -->
+    <!-- The same tests with other versions of Spring Boot. CI runs each of them. -->
     <profile>
       <id>boot3.3</id>
       <properties>

@@ -14,13 +14,9 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- The same class files run on Spring Boot 3.3 to 4: see client/spring-test/matrix. -->
-    <spring.boot.version>3.5.16</spring.boot.version>
-    <spring.cloud.version>2025.0.0</spring.cloud.version>
-    <spring.admin.version>3.5.9</spring.admin.version>
     <!-- Those of this Spring Boot instead of the server's. -->
-    <jackson.version>2.21.4</jackson.version>
-    <logback.version>1.5.34</logback.version>
+    <jackson.version>${spring.jackson.version}</jackson.version>
+    <logback.version>${spring.logback.version}</logback.version>
   </properties>
 
   <dependencyManagement>
@@ -47,6 +43,10 @@
     <dependency>
       <groupId>io.rollcall</groupId>
       <artifactId>rollcall-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.cloud</groupId>
@@ -97,6 +97,25 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <configuration>
+            <ignoredUsedUndeclaredDependencies>
+              <!-- Spring's starters bring these, in the versions of the application. -->
+              <ignored>io.projectreactor</ignored>
+              <ignored>org.apache.tomcat.embed</ignored>
+              <ignored>com.fasterxml.jackson.core:jackson-databind</ignored>
+              <ignored>org.reactivestreams</ignored>
+              <ignored>io.micrometer</ignored>
+              <ignored>io.github.openfeign</ignored>
+            </ignoredUsedUndeclaredDependencies>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -128,6 +147,11 @@
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-test</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
           <scope>test</scope>
         </dependency>
         <!-- The test kit. -->

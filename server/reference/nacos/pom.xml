@@ -3,37 +3,48 @@
   The real Nacos clients, which the system tests start in processes of their own: the class path of a Spring Cloud
   Alibaba application with the client 3.0.3, the jars that replace that client by older ones, and Dubbo.
 
-  Like the module above it, it has no parent and no code, so that none of its jars reaches Rollcall or its other tests.
+  Like the module above it, it has its own parent and no code, so that none of its jars reaches Rollcall or its other tests.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <groupId>io.rollcall</groupId>
+  <parent>
+    <groupId>io.rollcall</groupId>
+    <artifactId>rollcall-reference-versions</artifactId>
+    <version>1</version>
+    <relativePath>../versions/pom.xml</relativePath>
+  </parent>
   <artifactId>rollcall-reference-nacos</artifactId>
-  <version>1</version>
   <packaging>pom</packaging>
   <name>Rollcall reference clients of Nacos</name>
 
+  <properties>
+    <spring.alibaba.version>2025.0.0.0</spring.alibaba.version>
+    <nacos1.version>1.4.8</nacos1.version>
+    <nacos2.version>2.5.1</nacos2.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
+      <!-- Repeats the parent's imports, so that they come before Alibaba's. -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>3.5.16</version>
+        <version>${spring.boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.springframework.cloud</groupId>
         <artifactId>spring-cloud-dependencies</artifactId>
-        <version>2025.0.1</version>
+        <version>${spring.cloud.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.alibaba.cloud</groupId>
         <artifactId>spring-cloud-alibaba-dependencies</artifactId>
-        <version>2025.0.0.0</version>
+        <version>${spring.alibaba.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -87,7 +98,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
         <executions>
           <execution>
             <id>class-path</id>
@@ -124,12 +134,12 @@
                 <artifactItem>
                   <groupId>com.alibaba.cloud</groupId>
                   <artifactId>spring-cloud-starter-alibaba-nacos-config</artifactId>
-                  <version>2025.0.0.0</version>
+                  <version>${spring.alibaba.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.cloud</groupId>
                   <artifactId>spring-alibaba-nacos-config</artifactId>
-                  <version>2025.0.0.0</version>
+                  <version>${spring.alibaba.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -146,17 +156,17 @@
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-client</artifactId>
-                  <version>1.4.8</version>
+                  <version>${nacos1.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-common</artifactId>
-                  <version>1.4.8</version>
+                  <version>${nacos1.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-api</artifactId>
-                  <version>1.4.8</version>
+                  <version>${nacos1.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
@@ -166,33 +176,22 @@
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-client</artifactId>
-                  <version>2.5.1</version>
+                  <version>${nacos2.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-auth-plugin</artifactId>
-                  <version>2.5.1</version>
+                  <version>${nacos2.version}</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.alibaba.nacos</groupId>
                   <artifactId>nacos-encryption-plugin</artifactId>
-                  <version>2.5.1</version>
+                  <version>${nacos2.version}</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <!-- Has nothing to do here; named so that `mvn spotless:apply` works from the top. -->
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>2.46.1</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
       </plugin>
     </plugins>
   </build>
