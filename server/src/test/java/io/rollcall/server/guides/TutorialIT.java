@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rollcall.server.process.Shell;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.PrivateRepository;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,6 +48,7 @@ class TutorialIT {
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void each_command_prints_what_the_page_shows(@TempDir Path folder) throws IOException {
+        Needs.that(Files.exists(Path.of("..", ".git")), "the sources are no Git clone");
         try (PrivateRepository repository = new PrivateRepository(folder.resolve("repository"));
                 Shell shell = new Shell(folder)) {
             shell.environment.put("MAVEN_OPTS", repository.mavenOption());
