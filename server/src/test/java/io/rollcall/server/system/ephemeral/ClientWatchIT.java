@@ -16,6 +16,7 @@ import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.LedgerEntry;
 import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -133,6 +134,7 @@ class ClientWatchIT {
     }
 
     @Test
+    @LongRun
     void a_client_gets_changes_from_other_nodes_and_of_persistent_entries() {
         ClientCounts before = client.counts();
         FleetInstance late = FleetInstance.of("late", LONGER_THAN_A_START);

@@ -10,6 +10,7 @@ import io.rollcall.server.process.traffic.Traffic;
 import io.rollcall.server.process.traffic.Watch;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +109,7 @@ class BesideTheFirstReleaseIT {
     }
 
     @Test
+    @LongRun
     void an_upgrade_and_a_rollback_of_three_nodes_fail_no_request() {
         try (ProcessCluster cluster =
                         new ProcessCluster(folder).of(RollcallJar.FIRST).start();
