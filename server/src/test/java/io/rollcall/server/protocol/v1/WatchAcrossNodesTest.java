@@ -252,7 +252,7 @@ class WatchAcrossNodesTest {
         }
     }
 
-    /** Seed 4 has that case three times, however fast the watchers read. */
+    /** The first two seeds have that case four times. */
     static LongStream seeds() {
         return LongStream.range(3, 3 + SEEDS);
     }
