@@ -213,6 +213,10 @@ public final class HttpConnection implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (!socket.isClosed()) {
+            // With a time-out, a TLS socket waits that long for the peer's last byte.
+            socket.setSoTimeout(0);
+        }
         socket.close();
     }
 }
