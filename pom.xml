@@ -75,6 +75,9 @@
     <prometheus.client.version>1.7.0</prometheus.client.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
+    <oldest.slf4j.version>1.7.30</oldest.slf4j.version>
+    <oldest.jackson.version>2.16.0</oldest.jackson.version>
+    <refused.jackson.version>2.15.4</refused.jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -726,7 +729,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-classfile,-path,-serial</arg>
+                <!-- `exports` would make each modular program compile with JSpecify. -->
+                <arg>-Xlint:all,-processing,-classfile,-path,-serial,-exports</arg>
                 <arg>-Werror</arg>
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
               </compilerArgs>

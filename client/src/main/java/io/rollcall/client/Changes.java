@@ -1,6 +1,7 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
@@ -12,8 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Publishes all known instances to a new subscriber, as additions, and then each change of the registry. The buffer of a
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>State is confined to the loop. Subscribers are called on the executor for callbacks.
  */
 final class Changes implements Flow.Publisher<RegistryChange> {
-    private static final Logger log = LoggerFactory.getLogger(Changes.class);
+    private static final SafeLog log = SafeLog.of(Changes.class);
 
     /** Number of changes that are delivered together. Newer changes no longer replace them. */
     private static final int BATCH = 32;
@@ -55,7 +54,7 @@ final class Changes implements Flow.Publisher<RegistryChange> {
                 subscription.end(subscriber::onComplete);
             } else {
                 subscriptions.add(subscription);
-                subscription.add(newest.get().changesSince(Directory.EMPTY));
+                subscription.catchUp(newest.get());
             }
         });
     }
@@ -64,7 +63,21 @@ final class Changes implements Flow.Publisher<RegistryChange> {
         if (!subscriptions.isEmpty()) {
             List<RegistryChange> changes = after.changesSince(before);
             // A copy, because a subscriber may cancel during the call.
-            List.copyOf(subscriptions).forEach(subscription -> subscription.add(changes));
+            List.copyOf(subscriptions).forEach(subscription -> {
+                if (subscription.seen == before) {
+                    subscription.add(changes, after);
+                } else {
+                    subscription.catchUp(after);
+                }
+            });
+        }
+    }
+
+    /** Publishes what a task that threw has left out. */
+    void restart() {
+        for (BufferedSubscription subscription : List.copyOf(subscriptions)) {
+            subscription.delivering = false;
+            subscription.catchUp(newest.get());
         }
     }
 
@@ -78,6 +91,9 @@ final class Changes implements Flow.Publisher<RegistryChange> {
         private final Flow.Subscriber<? super RegistryChange> subscriber;
         private final Map<InstanceKey, RegistryChange> pending = new LinkedHashMap<>();
         private volatile boolean cancelled;
+        /** The directory that the delivered and the pending changes lead to. */
+        private Directory seen = Directory.EMPTY;
+
         private long demand;
         private boolean delivering;
 
@@ -117,8 +133,13 @@ final class Changes implements Flow.Publisher<RegistryChange> {
             });
         }
 
-        void add(List<RegistryChange> changes) {
+        void catchUp(Directory now) {
+            add(now.changesSince(seen), now);
+        }
+
+        void add(List<RegistryChange> changes, Directory result) {
             changes.forEach(this::add);
+            seen = result;
             deliver();
         }
 
@@ -142,16 +163,22 @@ final class Changes implements Flow.Publisher<RegistryChange> {
             }
             List<RegistryChange> batch =
                     pending.values().stream().limit(Math.min(BATCH, demand)).toList();
-            batch.forEach(change -> pending.remove(change.key()));
-            demand -= demand == Long.MAX_VALUE ? 0 : batch.size();
-            delivering = true;
+            // The calls are created here: on the callback thread, a full heap would lose the rest of the batch.
+            Runnable[] calls = batch.stream()
+                    .<Runnable>map(change -> () -> subscriber.onNext(change))
+                    .toArray(Runnable[]::new);
             callbacks.execute(() -> {
-                batch.forEach(change -> callUnlessCancelled(() -> subscriber.onNext(change)));
+                for (Runnable call : calls) {
+                    callUnlessCancelled(call);
+                }
                 loop.execute(() -> {
                     delivering = false;
                     deliver();
                 });
             });
+            delivering = true;
+            demand -= demand == Long.MAX_VALUE ? 0 : batch.size();
+            batch.forEach(change -> pending.remove(change.key()));
         }
 
         /** An exception of the subscriber cancels its subscription. */
@@ -161,7 +188,7 @@ final class Changes implements Flow.Publisher<RegistryChange> {
             }
             try {
                 call.run();
-            } catch (RuntimeException failure) {
+            } catch (Throwable failure) {
                 events.failedListeners.increment();
                 log.error("a subscriber to changes failed and was cancelled", failure);
                 cancel();

@@ -174,7 +174,7 @@ public record ClientSettings(
         /**
          * Adds a server in this client's own zone.
          *
-         * @param url base URL such as {@code http://localhost:8761/eureka/}; see {@link ServerAddress#of}
+         * @param url base URL such as {@code http://localhost:8761}, or several with commas; see {@link ServerAddress#of}
          * @throws IllegalArgumentException if the URL is invalid; the message contains no credentials
          */
         public Builder server(String url) {
@@ -183,13 +183,13 @@ public record ClientSettings(
 
         /** Adds servers in this client's own zone. */
         public Builder servers(List<URI> urls) {
-            urls.forEach(url -> servers.add(ServerAddress.of(url, OWN_ZONE)));
+            urls.forEach(url -> server(url.toString()));
             return this;
         }
 
         /** Adds a server in the zone {@code name}; otherwise like {@link #server}. */
         public Builder serverOfZone(String name, String url) {
-            servers.add(ServerAddress.parse(url, name));
+            ServerAddress.split(url).forEach(one -> servers.add(ServerAddress.parse(one, name)));
             return this;
         }
 

@@ -1,9 +1,14 @@
 package io.rollcall.client;
 
-import io.rollcall.client.loop.Loop;
+import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.model.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +21,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnInstance {
     private final Function<Instance, Registrar> registrars;
-    private final Loop loop;
+    private final Failover failover;
+    private final Supervisor loop;
     private final AtomicReference<@Nullable Registrar> current = new AtomicReference<>();
+    /** Registrars whose last request is under way. Confined to the loop. */
+    private final List<Registrar> ending = new ArrayList<>();
     /** The end of the previous registration. Confined to the loop. */
     private CompletableFuture<Void> cancelled = CompletableFuture.completedFuture(null);
 
     private volatile boolean stopped;
 
-    OwnInstance(Function<Instance, Registrar> registrars, Loop loop) {
+    OwnInstance(Function<Instance, Registrar> registrars, Failover failover, Supervisor loop) {
         this.registrars = registrars;
+        this.failover = failover;
         this.loop = loop;
     }
 
@@ -44,6 +53,16 @@ final class OwnInstance {
         return onLoop(() -> cancelled.thenCompose(nothing -> created.start()));
     }
 
+    /** Completes when a server has accepted the current instance for the first time. */
+    CompletableFuture<Void> registered() {
+        return required(current.get()).registered();
+    }
+
+    /** Names each server, and why it failed last. Needs no instance. */
+    String causes() {
+        return failover.causes();
+    }
+
     CompletableFuture<Void> deregister() {
         return release(Registrar::stop);
     }
@@ -53,9 +72,9 @@ final class OwnInstance {
         return release(Registrar::stopRenewing);
     }
 
-    private CompletableFuture<Void> release(Function<Registrar, CompletableFuture<Void>> how) {
+    private CompletableFuture<Void> release(Consumer<Registrar> how) {
         Registrar released = required(current.getAndSet(null));
-        return onLoop(() -> end(how.apply(released)));
+        return onLoop(() -> end(released, how));
     }
 
     /** Runs {@code action} on the loop. */
@@ -72,29 +91,47 @@ final class OwnInstance {
     }
 
     private <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> call) {
-        return stopped
-                ? CompletableFuture.failedFuture(RegistryUnavailableException.closed())
-                : CompletableFuture.completedFuture(call).thenComposeAsync(Supplier::get, loop::execute);
+        return stopped ? CompletableFuture.failedFuture(RegistryUnavailableException.closed()) : loop.call(call);
     }
 
-    private CompletableFuture<Void> end(CompletableFuture<Void> registration) {
-        cancelled = CompletableFuture.allOf(cancelled, registration);
+    private CompletableFuture<Void> end(Registrar registrar, Consumer<Registrar> how) {
+        ending.add(registrar);
+        cancelled = CompletableFuture.allOf(cancelled, registrar.ended().thenRun(() -> ending.remove(registrar)));
+        how.accept(registrar);
         return cancelled;
     }
 
     /** Confined to the loop. */
     void serversChanged() {
+        ifStarted(Registrar::serversChanged);
+    }
+
+    /** Goes on after a task threw. Confined to the loop. */
+    void restart() {
+        failover.abandon();
+        ifStarted(Registrar::restart);
+        List.copyOf(ending).forEach(Registrar::restart);
+    }
+
+    /** Skips a registration that still waits for the cancellation of the previous one. */
+    private void ifStarted(Consumer<Registrar> action) {
         Registrar registrar = current.get();
-        // A registration that still waits for the cancellation of the previous one goes to the new servers anyway.
         if (registrar != null && cancelled.isDone()) {
-            registrar.serversChanged();
+            action.accept(registrar);
         }
     }
 
-    /** Cancels the lease. Confined to the loop. */
-    CompletableFuture<Void> stop() {
+    /** Cancels the lease, and tries every server within {@code limit}. Needs no instance. */
+    CompletableFuture<Void> stop(Duration limit) {
         stopped = true;
-        Registrar last = current.get();
-        return last == null ? cancelled : end(last.stop());
+        loop.execute(() -> failover.hurry(limit));
+        loop.execute(() -> {
+            Registrar last = current.get();
+            if (last != null) {
+                var unused = end(last, Registrar::stop);
+            }
+        });
+        // A task of its own: if the one above throws, the result waits for the restart.
+        return loop.call(() -> cancelled);
     }
 }

@@ -2,18 +2,17 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.directory.DiskSnapshot;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Loads the {@link DiskSnapshot} at the start, and writes it periodically and at the end. Confined to the loop. */
 final class PeriodicSnapshot {
-    private static final Logger log = LoggerFactory.getLogger(PeriodicSnapshot.class);
+    private static final SafeLog log = SafeLog.of(PeriodicSnapshot.class);
 
     /** Time between two writes, and so the most that a start without servers can lose. */
     static final Duration INTERVAL = Duration.ofSeconds(60);
@@ -47,16 +46,15 @@ final class PeriodicSnapshot {
     }
 
     void start() {
-        timer = environment.loop().after(INTERVAL, () -> {
+        timer = environment.loop().every(INTERVAL, () -> {
             CompletableFuture<Void> unused = write();
-            start();
         });
     }
 
     /** Writes a last time. Completes when the write has ended, even if it failed. */
     CompletableFuture<Void> stop() {
         timer.cancel();
-        return writing.thenCompose(ended -> write());
+        return writing.exceptionally(failure -> null).thenCompose(ended -> write());
     }
 
     /** Starts to write, if there is new data and no write runs. Returns the last write that was started. */

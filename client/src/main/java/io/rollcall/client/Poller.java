@@ -1,24 +1,26 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Polls the registry to keep the {@link RegistryCache} fresh: one round per interval, and sooner after a failure. A round
  * normally reads a delta. It reads the full list if nothing is known yet, if the last answer is older than the history
- * that servers keep, or if the delta does not lead to the server's state. Confined to the loop.
+ * that servers keep, if the wall clock has jumped, or if the delta does not lead to the server's state.
+ * Confined to the loop.
  */
 final class Poller {
-    private static final Logger log = LoggerFactory.getLogger(Poller.class);
+    private static final SafeLog log = SafeLog.of(Poller.class);
 
     /**
      * Largest age of the last answer for which a delta is used. Eureka keeps 3 minutes of changes. Its hash contains
@@ -26,9 +28,16 @@ final class Poller {
      */
     private static final Duration DELTA_REACH = Duration.ofMinutes(2);
 
+    /**
+     * Smallest jump of the wall clock that counts. The loop's clock stands still while the machine sleeps, so the age of
+     * the last answer is unknown after a jump.
+     */
+    private static final Duration CLOCK_JUMP = Duration.ofSeconds(10);
+
     private final RegistryCache cache;
     private final Failover failover;
     private final Loop loop;
+    private final InstantSource clock;
     private final RandomGenerator random;
     private final Duration interval;
     private final Backoff retry;
@@ -36,6 +45,11 @@ final class Poller {
 
     /** The current round; null if none runs. Answers to earlier rounds are ignored. */
     private @Nullable CompletableFuture<Void> round;
+
+    /** The wall clock minus the loop's clock, at the start of the last round. */
+    private long clockOffsetMillis;
+    /** Whether the cache may lack changes that no delta has. */
+    private boolean needsFullList;
 
     private boolean paused = true;
     private boolean stopped;
@@ -45,12 +59,15 @@ final class Poller {
     Poller(
             RegistryCache cache,
             Failover failover,
+            Loop loop,
             ClientSettings settings,
             ClientEnvironment environment,
             EventCounter events) {
         this.cache = cache;
         this.failover = failover;
-        this.loop = environment.loop();
+        this.loop = loop;
+        this.clock = environment.clock();
+        this.clockOffsetMillis = clockOffsetMillis();
         this.random = environment.random();
         this.interval = settings.lookUp().interval();
         this.retry = Delays.atMost(settings.calls().retry(), interval);
@@ -76,6 +93,21 @@ final class Poller {
         abandonRound().completeExceptionally(RegistryUnavailableException.closed());
     }
 
+    /** The new servers may be another cluster, whose deltas do not fit. */
+    void serversChanged() {
+        needsFullList = true;
+    }
+
+    /** Goes on after a task threw, which counts as a failed round. */
+    void restart() {
+        failover.abandon();
+        needsFullList = true;
+        if (!stopped && (round != null || !paused)) {
+            cache.notRefreshed(loop.nanos());
+            retryLater(abandonRound(), Supervisor.TASK_FAILED);
+        }
+    }
+
     private CompletableFuture<Void> abandonRound() {
         CompletableFuture<Void> abandoned = round == null ? new CompletableFuture<>() : round;
         timer.cancel();
@@ -95,7 +127,11 @@ final class Poller {
         CompletableFuture<Void> started = new CompletableFuture<>();
         round = started;
         RegistryCache.Known known = cache.known();
-        if (known.source() == Freshness.Source.SERVER
+        long offset = clockOffsetMillis();
+        needsFullList |= Math.abs(offset - clockOffsetMillis) >= CLOCK_JUMP.toMillis();
+        clockOffsetMillis = offset;
+        if (!needsFullList
+                && known.source() == Freshness.Source.SERVER
                 && known.directory().size() > 0
                 && known.age(loop.nanos()).compareTo(DELTA_REACH) < 0) {
             fetchDelta(started);
@@ -103,6 +139,10 @@ final class Poller {
             fetchAll(started);
         }
         return started;
+    }
+
+    private long clockOffsetMillis() {
+        return clock.millis() - loop.nanos() / 1_000_000;
     }
 
     private void startRound() {
@@ -135,6 +175,7 @@ final class Poller {
                 return;
             }
             if (reply instanceof RegistryReply.Listed listed && cache.full(listed.applications(), loop.nanos())) {
+                needsFullList = false;
                 succeeded(current);
             } else {
                 failed(current, reply);
@@ -143,26 +184,28 @@ final class Poller {
     }
 
     private void succeeded(CompletableFuture<Void> current) {
+        current.complete(null);
         failuresInARow = 0;
         // Up to a tenth earlier, so that clients that started together do not poll together.
         scheduleNext(interval.minusNanos(random.nextLong(interval.toNanos() / 10 + 1)));
-        current.complete(null);
     }
 
     private void failed(CompletableFuture<Void> current, RegistryReply reply) {
+        if (reply instanceof RegistryReply.Listed) {
+            retryLater(current, "the list is too short to be accepted yet");
+        } else {
+            cache.notRefreshed(loop.nanos());
+            retryLater(current, failover.causes());
+        }
+    }
+
+    private void retryLater(CompletableFuture<Void> current, String cause) {
+        events.failedRefreshes.increment();
+        current.completeExceptionally(new RegistryUnavailableException("the registry could not be read: " + cause));
         failuresInARow++;
         Duration wait = Delays.after(retry, failuresInARow, random);
-        events.failedRefreshes.increment();
-        // A list is not logged, because it may contain the whole registry.
-        String reason = "the list is too short to be accepted yet";
-        if (!(reply instanceof RegistryReply.Listed)) {
-            reason = reply.toString();
-            cache.notRefreshed(loop.nanos());
-        }
-        log.atLevel(Failover.levelOf(failuresInARow))
-                .log("refresh failed, retrying in {} ms: {}", wait.toMillis(), reason);
+        log.failure(failuresInARow, "refresh failed, retrying in {} ms: {}", wait.toMillis(), cause);
         scheduleNext(wait);
-        current.completeExceptionally(new RegistryUnavailableException("the registry could not be read: " + reason));
     }
 
     private void scheduleNext(Duration wait) {

@@ -1,38 +1,44 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.Delays;
 import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.internal.servers.Replies;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one instance registered, by one request at a time: a registration, a renewal or a change of its override.
  * Confined to the loop.
  */
 final class Registrar {
-    private static final Logger log = LoggerFactory.getLogger(Registrar.class);
+    private static final SafeLog log = SafeLog.of(Registrar.class);
 
     private final InstanceKey key;
     private final DesiredRegistration registration;
     private final Failover failover;
-    private final Loop loop;
+    private final Supervisor loop;
     private final Backoff retry;
     private final RandomGenerator random;
     private final EventCounter events;
     private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
     private final Queue<OverrideChange> overrides = new ArrayDeque<>();
+    /** The answers that running drains and undrains wait for. */
+    private final List<CompletableFuture<RegistryReply>> awaited = new ArrayList<>();
+
     private boolean busy;
     private boolean stopping;
     /** Whether a server may hold a lease of this instance. */
@@ -44,11 +50,17 @@ final class Registrar {
     /** @param status null removes the override */
     private record OverrideChange(@Nullable InstanceStatus status, CompletableFuture<Void> done) {}
 
-    Registrar(Instance instance, Failover failover, Backoff retry, ClientEnvironment environment, EventCounter events) {
+    Registrar(
+            Instance instance,
+            Failover failover,
+            Supervisor loop,
+            Backoff retry,
+            ClientEnvironment environment,
+            EventCounter events) {
         this.key = instance.key();
         this.registration = new DesiredRegistration(instance, environment.clock());
         this.failover = failover;
-        this.loop = environment.loop();
+        this.loop = loop;
         this.retry = retry;
         this.random = environment.random();
         this.events = events;
@@ -106,9 +118,9 @@ final class Registrar {
 
     /**
      * Cancels the lease. Waits for a running registration first: if it arrived after the cancellation, it would
-     * register the instance again. Completes when a server has answered, or none could be reached.
+     * register the instance again.
      */
-    CompletableFuture<Void> stop() {
+    void stop() {
         if (!stopping) {
             stopping = true;
             registration.close();
@@ -117,16 +129,34 @@ final class Registrar {
             }
             step();
         }
-        return cancelled;
     }
 
     /** Ends like {@link #stop}, but sends no cancellation: the entry stays until its lease ends. */
-    CompletableFuture<Void> stopRenewing() {
+    void stopRenewing() {
         mayHaveLease = false;
-        return stop();
+        stop();
     }
 
+    /** Completes after {@link #stop}, when a server has answered or none could be reached. */
+    CompletableFuture<Void> ended() {
+        return cancelled;
+    }
+
+    /** Goes on after a task threw. The {@link Failover} has abandoned all requests, which now count as failed. */
+    void restart() {
+        if (!cancelled.isDone()) {
+            busy = false;
+            retryLater("renewing", Supervisor.TASK_FAILED);
+        }
+        List.copyOf(awaited).forEach(answer -> answer.complete(new RegistryReply.Unreachable(Supervisor.TASK_FAILED)));
+    }
+
+    /** Actions of stages call this method too, and a stage would hide a failure from the supervisor. */
     private void step() {
+        loop.run(this::sendNext);
+    }
+
+    private void sendNext() {
         if (busy) {
             return;
         }
@@ -138,7 +168,7 @@ final class Registrar {
         } else if (overrides.isEmpty()) {
             renew();
         } else {
-            send(overrides.remove());
+            send(overrides.element());
         }
     }
 
@@ -150,13 +180,14 @@ final class Registrar {
         busy = true;
         failover.send(request, reply -> {
             busy = false;
-            step();
             if (reply instanceof RegistryReply.Accepted) {
                 change.done.complete(null);
             } else {
                 change.done.completeExceptionally(
-                        new RegistryUnavailableException("no server changed the override: " + reply));
+                        new RegistryUnavailableException("no server changed the override: " + failover.causes()));
             }
+            overrides.remove(change);
+            step();
         });
     }
 
@@ -165,7 +196,7 @@ final class Registrar {
         long sentAt = loop.nanos();
         busy = true;
         mayHaveLease = true;
-        failover.send(new RegistryRequest.Register(attempt.instance()), reply -> {
+        failover.send(new RegistryRequest.Register(attempt.instance()), Replies::refusesContent, reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
                 events.registrations.increment();
@@ -173,19 +204,52 @@ final class Registrar {
                 registration.accepted(attempt);
                 succeeded(sentAt);
             } else {
-                if (reply instanceof RegistryReply.Refused refused && refused.status() == 400) {
-                    registration.refused(attempt);
-                }
-                failed("registering", reply);
+                notAccepted(attempt, reply);
             }
         });
     }
 
+    private void notAccepted(DesiredRegistration.Attempt attempt, RegistryReply reply) {
+        String cause = failover.causes();
+        if (Replies.refusesContent(reply)) {
+            var why = new RegistrationRefusedException("no server accepts the registration of " + key + ": " + cause);
+            if (registration.takeBack(attempt, why)) {
+                log.warn("a change of {} was refused, so its last accepted registration stays: {}", key, cause);
+                renewAccepted(this::step);
+                return;
+            }
+            if (Replies.refusalStatus(reply) == 400) {
+                registration.refused(attempt, why);
+            }
+        }
+        renewAccepted(() -> retryLater("registering", cause));
+    }
+
+    /** Keeps the lease alive between two attempts to register. A full node, for example, still takes renewals. */
+    private void renewAccepted(Runnable afterwards) {
+        Instance accepted = registration.renewable();
+        if (stopping || accepted == null) {
+            afterwards.run();
+            return;
+        }
+        busy = true;
+        failover.send(renewalOf(accepted), reply -> {
+            busy = false;
+            if (reply instanceof RegistryReply.Accepted) {
+                events.renewals.increment();
+            }
+            afterwards.run();
+        });
+    }
+
+    private RegistryRequest renewalOf(Instance instance) {
+        return new RegistryRequest.Renew(key, instance.status(), instance.lastDirtyTimestamp());
+    }
+
     private void renew() {
-        Instance instance = registration.instance();
         long sentAt = loop.nanos();
         busy = true;
-        failover.send(new RegistryRequest.Renew(key, instance.status(), instance.lastDirtyTimestamp()), reply -> {
+        failover.send(renewalOf(registration.instance()), reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
                 events.renewals.increment();
@@ -195,7 +259,7 @@ final class Registrar {
             } else if (reply instanceof RegistryReply.Newer newer) {
                 registerAgain("the server has a newer version", newer.lastDirtyTimestamp());
             } else {
-                failed("renewing", reply);
+                retryLater("renewing", failover.causes());
             }
         });
     }
@@ -214,7 +278,7 @@ final class Registrar {
             step();
         } else {
             Duration wait = interval().minusNanos(loop.nanos() - sentAt);
-            timer = loop.after(wait.isNegative() ? Duration.ZERO : wait, this::step);
+            stepAfter(wait.isNegative() ? Duration.ZERO : wait);
         }
     }
 
@@ -223,15 +287,19 @@ final class Registrar {
     }
 
     /** Retries before the interval is over, because the lease is running out. */
-    private void failed(String what, RegistryReply reply) {
+    private void retryLater(String what, String cause) {
         if (stopping) {
             step();
             return;
         }
         failuresInARow++;
         Duration wait = Delays.after(Delays.atMost(retry, interval()), failuresInARow, random);
-        log.atLevel(Failover.levelOf(failuresInARow))
-                .log("{} {} failed at every server, retrying in {} ms: {}", what, key, wait.toMillis(), reply);
+        log.failure(failuresInARow, "{} {} failed, retrying in {} ms: {}", what, key, wait.toMillis(), cause);
+        stepAfter(wait);
+    }
+
+    private void stepAfter(Duration wait) {
+        timer.cancel();
         timer = loop.after(wait, this::step);
     }
 
@@ -246,7 +314,7 @@ final class Registrar {
             if (reply instanceof RegistryReply.Accepted || reply instanceof RegistryReply.Unknown) {
                 log.info("cancelled {}", key);
             } else {
-                log.warn("could not cancel {}; its lease expires by itself: {}", key, reply);
+                log.warn("could not cancel {}; its lease expires by itself: {}", key, failover.causes());
             }
             cancelled.complete(null);
         });
@@ -259,7 +327,7 @@ final class Registrar {
                 registration.statusSetByDrain(InstanceStatus.OUT_OF_SERVICE);
                 return CompletableFuture.completedFuture(told.drained());
             }
-            log.info("no server supports drains, setting the status OUT_OF_SERVICE instead: {}", reply);
+            log.info("no server supports drains, setting the status OUT_OF_SERVICE instead: {}", failover.causes());
             return update(instance -> instance.withStatus(InstanceStatus.OUT_OF_SERVICE))
                     .thenApply(nothing -> Drained.unsupported(pollInterval));
         });
@@ -271,14 +339,16 @@ final class Registrar {
                 .thenCompose(nothing -> ask(new RegistryRequest.Undrain(key)))
                 .thenAccept(reply -> {
                     if (!(reply instanceof RegistryReply.Accepted)) {
-                        throw new RegistryUnavailableException("no server ended the drain: " + reply);
+                        throw new RegistryUnavailableException("no server ended the drain: " + failover.causes());
                     }
                 });
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private CompletableFuture<RegistryReply> ask(RegistryRequest request) {
         CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
+        awaited.add(answer);
         failover.send(request, answer::complete);
-        return answer;
+        return answer.whenComplete((reply, failure) -> awaited.remove(answer));
     }
 }

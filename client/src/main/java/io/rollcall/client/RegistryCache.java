@@ -3,6 +3,7 @@ package io.rollcall.client;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.RecentPeak;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
@@ -10,15 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The current {@link Directory}. If an answer removes too many instances at once, they are kept until {@link
  * ClientSettings.Distrust} allows their removal. Written on the loop, readable from any thread.
  */
 final class RegistryCache {
-    private static final Logger log = LoggerFactory.getLogger(RegistryCache.class);
+    private static final SafeLog log = SafeLog.of(RegistryCache.class);
 
     private final InstanceIndex.Selection selection;
     private final ClientSettings.Distrust distrust;

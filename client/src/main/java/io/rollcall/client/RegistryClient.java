@@ -1,6 +1,8 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.Closing;
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
@@ -14,11 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A client of a service registry. It registers one instance, renews its lease, and looks up other instances, even while
@@ -37,10 +36,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All methods are thread-safe. Look-ups only read memory: they never block, lock or copy. Each blocking method has
  * an asynchronous variant whose name ends in {@code Async}. Actions attached to its stage run on the client's callback
- * thread, together with listeners, and can delay only each other.
+ * thread, together with listeners, and can delay only each other. Once the client is closed, they run on the thread that
+ * closes it or attaches them.
+ *
+ * <p>Only {@link #close} ends renewals and updates. They go on whatever a task, a listener or the logger throws.
  */
 public final class RegistryClient implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(RegistryClient.class);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final ClientSettings settings;
@@ -50,31 +51,34 @@ public final class RegistryClient implements AutoCloseable {
     private final LocalRegistry registry;
     private final OwnInstance own;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final CompletableFuture<Void> closed = new CompletableFuture<>();
-    private final AtomicBoolean ended = new AtomicBoolean();
-    /** Confined to the loop. */
-    private boolean closing;
+    private final Stages stages;
+    private final Closing closing;
+    // Two supervisors, so that a list that does not fit into the heap disturbs no renewal.
+    private final Supervisor renewals;
+    private final Supervisor updates;
 
     private RegistryClient(ClientSettings settings, ClientEnvironment environment) {
         this.settings = settings;
         this.environment = environment;
         ClientSettings.Calls calls = settings.calls();
         this.servers = new ServerList(settings.servers(), settings.zone(), calls.quarantine(), environment.random());
-        // A lambda, because the registry is created later. It runs only after this constructor.
-        Failover failover = new Failover(servers, environment, events, server -> serverAnswers(server));
-        this.registry = new LocalRegistry(servers, failover, settings, environment, events);
+        this.renewals = new Supervisor(environment.loop());
+        this.updates = new Supervisor(environment.loop());
+        this.registry = new LocalRegistry(servers, updates, settings, environment, events);
+        Failover failover = new Failover(servers, environment.transport(), renewals, events, registry::serverAnswers);
         this.own = new OwnInstance(
-                instance -> new Registrar(instance, failover, calls.retry(), environment, events), environment.loop());
-    }
-
-    private void serverAnswers(ServerAddress server) {
-        registry.watcher.serverAnswers(server);
+                instance -> new Registrar(instance, failover, renewals, calls.retry(), environment, events),
+                failover,
+                renewals);
+        this.stages = new Stages(environment.callbacks());
+        this.closing = new Closing(environment.loop(), calls.closeTimeout(), this::stop, this::release);
     }
 
     /**
-     * Starts a client with its own daemon threads: one for its state, two for network and disk, and one for callbacks,
-     * which starts with the first callback. Returns at once, after reading the snapshot file if one is configured; use
-     * {@link #awaitReady} to wait for the servers.
+     * Starts a client with its own daemon threads; it uses no pool of the application or the JVM. Returns at once, after
+     * reading the snapshot file if one is configured; use {@link #awaitReady} to wait for the servers.
+     *
+     * @throws IllegalStateException if the application's jackson-core is too old
      */
     public static RegistryClient start(ClientSettings settings) {
         return start(settings, RealEnvironment.open(settings));
@@ -83,23 +87,26 @@ public final class RegistryClient implements AutoCloseable {
     /** Starts a client with the given clock, random numbers, threads and network, for example those of a simulator. */
     public static RegistryClient start(ClientSettings settings, ClientEnvironment environment) {
         RegistryClient client = new RegistryClient(settings, environment);
-        if (settings.lookUp().enabled()) {
-            client.registry.restore();
-        }
-        Instance instance = settings.instance();
-        if (instance != null) {
-            var unused = client.own.register(instance);
-        }
-        CompletableFuture<Void> registered = instance == null ? DONE : client.own.call(Registrar::registered);
-        environment.loop().execute(() -> client.load(registered));
+        client.begin();
         return client;
     }
 
-    private void load(CompletableFuture<Void> registered) {
+    private void begin() {
+        if (settings.lookUp().enabled()) {
+            registry.restore();
+        }
+        renewals.start(own::restart);
+        updates.start(registry::restart);
+        Instance instance = settings.instance();
+        if (instance != null) {
+            var unused = own.register(instance);
+        }
+        CompletableFuture<Void> registered = instance == null ? DONE : own.registered();
         CompletableFuture<Void> loaded = settings.lookUp().enabled() ? registry.start() : DONE;
-        // Runs as the loop's next task: the current one may still have to mark the watch as live.
+        // Waits for the loop's next task: the current one may still have to mark the watch as live.
         var unused = CompletableFuture.allOf(registered, loaded)
-                .thenRunAsync(() -> ready.complete(null), environment.loop()::execute);
+                .thenRunAsync(() -> {}, environment.loop()::execute)
+                .whenComplete((nothing, failure) -> ready.complete(null));
     }
 
     // Look-ups
@@ -116,7 +123,7 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Whether a server pushes each change to this client. If not, the client polls. */
     public boolean isWatching() {
-        return registry.watcher.isLive();
+        return registry.isWatching();
     }
 
     /** Same as {@link Directory#application(String)} of the current directory. */
@@ -190,12 +197,12 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has an instance already; {@link #deregister} it before
      */
     public void register(Instance instance, Duration limit) {
-        Stages.await(own.register(instance), limit);
+        stages.await(own.register(instance), limit, own::causes);
     }
 
     /** Same as {@link #register}, without a time limit. */
     public CompletionStage<Void> registerAsync(Instance instance) {
-        return onCallbackThread(own.register(instance));
+        return stages.of(own.register(instance));
     }
 
     /**
@@ -207,12 +214,12 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public void deregister(Duration limit) {
-        Stages.await(own.deregister(), limit);
+        stages.await(own.deregister(), limit, own::causes);
     }
 
     /** Same as {@link #deregister}, without a time limit. */
     public CompletionStage<Void> deregisterAsync() {
-        return onCallbackThread(own.deregister());
+        return stages.of(own.deregister());
     }
 
     /**
@@ -223,7 +230,7 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public CompletionStage<Void> stopRenewingAsync() {
-        return onCallbackThread(own.stopRenewing());
+        return stages.of(own.stopRenewing());
     }
 
     /**
@@ -235,27 +242,27 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public void changeStatus(InstanceStatus status, Duration limit) {
-        Stages.await(startChange(status), limit);
+        stages.await(startChange(status), limit, own::causes);
     }
 
     /** Same as {@link #changeStatus}, without a time limit. */
     public CompletionStage<Void> changeStatusAsync(InstanceStatus status) {
-        return onCallbackThread(startChange(status));
+        return stages.of(startChange(status));
     }
 
     /**
      * Sets metadata entries of this client's instance and keeps the others. Waits until a server has accepted this or a
-     * later change, and fails like {@link #changeStatus}.
+     * later change, and fails like {@link #changeStatus}. The client takes back a change that servers reject.
      *
      * @param limit longest wait, more than zero
      */
     public void changeMetadata(Map<String, String> entries, Duration limit) {
-        Stages.await(startChange(entries), limit);
+        stages.await(startChange(entries), limit, own::causes);
     }
 
     /** Same as {@link #changeMetadata}, without a time limit. */
     public CompletionStage<Void> changeMetadataAsync(Map<String, String> entries) {
-        return onCallbackThread(startChange(entries));
+        return stages.of(startChange(entries));
     }
 
     private CompletableFuture<Void> startChange(Map<String, String> entries) {
@@ -266,10 +273,11 @@ public final class RegistryClient implements AutoCloseable {
     /**
      * Changes any field of this client's instance but its key. Completes and fails like {@link #changeStatusAsync}.
      *
-     * @param change receives the current instance on the client's thread, and must not block
+     * @param change receives the current instance on the client's thread, and must not block; it is called again if
+     *     servers refuse an earlier change
      */
     public CompletionStage<Void> changeInstanceAsync(UnaryOperator<Instance> change) {
-        return onCallbackThread(own.call(registrar -> registrar.update(instance -> {
+        return stages.of(own.call(registrar -> registrar.update(instance -> {
             Instance changed = change.apply(instance);
             if (!changed.key().equals(instance.key())) {
                 throw new IllegalArgumentException(
@@ -287,12 +295,12 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public CompletionStage<Void> overrideStatusAsync(InstanceStatus status) {
-        return onCallbackThread(own.call(registrar -> registrar.changeOverride(status)));
+        return stages.of(own.call(registrar -> registrar.changeOverride(status)));
     }
 
     /** Removes any override, so that callers see the instance's own status. Otherwise like {@link #overrideStatusAsync}. */
     public CompletionStage<Void> removeOverrideAsync() {
-        return onCallbackThread(own.call(registrar -> registrar.changeOverride(null)));
+        return stages.of(own.call(registrar -> registrar.changeOverride(null)));
     }
 
     /**
@@ -312,12 +320,12 @@ public final class RegistryClient implements AutoCloseable {
      */
     public Drained drain(Duration wait) {
         Duration calls = settings.calls().requestTimeout();
-        return Stages.await(startDrain(wait), wait.plus(calls.multipliedBy(2)));
+        return stages.await(startDrain(wait), wait.plus(calls.multipliedBy(2)), own::causes);
     }
 
     /** Same as {@link #drain}, without a time limit. */
     public CompletionStage<Drained> drainAsync(Duration wait) {
-        return onCallbackThread(startDrain(wait));
+        return stages.of(startDrain(wait));
     }
 
     private CompletableFuture<Drained> startDrain(Duration wait) {
@@ -335,12 +343,12 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public void undrain(Duration limit) {
-        Stages.await(own.call(Registrar::undrain), limit);
+        stages.await(own.call(Registrar::undrain), limit, own::causes);
     }
 
     /** Same as {@link #undrain}, without a time limit. */
     public CompletionStage<Void> undrainAsync() {
-        return onCallbackThread(own.call(Registrar::undrain));
+        return stages.of(own.call(Registrar::undrain));
     }
 
     private CompletableFuture<Void> startChange(InstanceStatus status) {
@@ -355,12 +363,17 @@ public final class RegistryClient implements AutoCloseable {
      * @throws RegistryUnavailableException if it takes longer; the client keeps trying
      */
     public void awaitReady(Duration limit) {
-        Stages.await(ready, limit);
+        stages.await(ready, limit, this::whyNotReady);
+    }
+
+    private String whyNotReady() {
+        boolean isRegistered = settings.instance() == null || events.registrations.sum() > 0;
+        return isRegistered ? registry.causes() : own.causes();
     }
 
     /** Same as {@link #awaitReady}, without a time limit. Fails if the client is closed before. */
     public CompletionStage<Void> readyAsync() {
-        return onCallbackThread(ready);
+        return stages.of(ready);
     }
 
     /**
@@ -372,12 +385,12 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client does not read the registry
      */
     public void refresh(Duration limit) {
-        Stages.await(startRefresh(), limit);
+        stages.await(startRefresh(), limit, registry::causes);
     }
 
     /** Same as {@link #refresh}, without a time limit. */
     public CompletionStage<Void> refreshAsync() {
-        return onCallbackThread(startRefresh());
+        return stages.of(startRefresh());
     }
 
     private CompletableFuture<Void> startRefresh() {
@@ -385,9 +398,7 @@ public final class RegistryClient implements AutoCloseable {
             throw new IllegalStateException(
                     "this client does not read the registry, because its settings have withoutLookUp()");
         }
-        return closed.isDone()
-                ? CompletableFuture.failedFuture(RegistryUnavailableException.closed())
-                : DONE.thenComposeAsync(nothing -> registry.refresh(), environment.loop()::execute);
+        return registry.refresh();
     }
 
     /**
@@ -399,9 +410,9 @@ public final class RegistryClient implements AutoCloseable {
      */
     public void changeServers(List<ServerAddress> others) {
         List<ServerAddress> checked = ClientSettings.checked(others, settings.namespace());
-        environment.loop().execute(() -> {
+        renewals.execute(() -> {
             servers.replace(checked);
-            registry.watcher.serversChanged();
+            registry.serversChanged();
             own.serversChanged();
         });
     }
@@ -412,55 +423,30 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     /**
-     * Cancels the lease, writes the snapshot and ends the threads. Waits at most {@code closeTimeout} for servers.
-     * Look-ups keep returning the last known instances. Idempotent.
+     * Cancels the lease, writes the snapshot and ends the threads. Waits at most {@code closeTimeout} for servers, also
+     * on an interrupted thread, which stays interrupted. Open and later stages fail with a {@link
+     * RegistryUnavailableException}. Look-ups keep returning the last known instances. Idempotent.
      */
     @Override
     public void close() {
-        try {
-            Stages.await(beginClose(), settings.calls().closeTimeout());
-        } catch (RuntimeException incomplete) {
-            log.warn(
-                    "closing is incomplete; if the lease was not cancelled, it expires by itself: {}",
-                    incomplete.toString());
-        } finally {
-            end();
-        }
+        closing.close();
     }
 
-    /** Same as {@link #close()}, asynchronously. Completes after {@code closeTimeout} at the latest. */
+    /** Same as {@link #close()}, asynchronously. */
     public CompletionStage<Void> closeAsync() {
-        return beginClose()
-                .handleAsync(
-                        (nothing, failure) -> {
-                            end();
-                            return null;
-                        },
-                        environment.callbacks());
+        return closing.closeAsync();
     }
 
-    private CompletableFuture<Void> beginClose() {
-        environment.loop().execute(() -> {
-            if (closing) {
-                return;
-            }
-            closing = true;
-            ready.completeExceptionally(RegistryUnavailableException.closed());
-            environment.loop().after(settings.calls().closeTimeout(), () -> closed.complete(null));
-            CompletableFuture<Void> written = registry.stop();
-            var unused = CompletableFuture.allOf(own.stop(), written).thenRun(() -> closed.complete(null));
-        });
-        return closed;
+    private CompletableFuture<Void> stop() {
+        ready.completeExceptionally(RegistryUnavailableException.closed());
+        return CompletableFuture.allOf(
+                registry.stop(), own.stop(settings.calls().closeTimeout()));
     }
 
-    private void end() {
-        if (ended.compareAndSet(false, true)) {
-            environment.closing().run();
-        }
-    }
-
-    /** Returns a stage for callers, whose dependent actions run on the callback thread and not on the loop. */
-    private <T> CompletionStage<T> onCallbackThread(CompletableFuture<T> onLoopThread) {
-        return onLoopThread.whenCompleteAsync((outcome, failure) -> {}, environment.callbacks());
+    private void release() {
+        renewals.stop();
+        updates.stop();
+        stages.close();
+        environment.closing().run();
     }
 }

@@ -16,6 +16,18 @@ public interface RegistryTransport {
      */
     void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered);
 
+    /** Same as {@link #send}, with the server's explanation of a refusal. The client calls this method. */
+    default void exchange(ServerAddress server, RegistryRequest request, Consumer<Answer> whenAnswered) {
+        send(server, request, reply -> whenAnswered.accept(new Answer(reply, "")));
+    }
+
+    /**
+     * A reply with the server's own words.
+     *
+     * @param explanation short and printable, for exceptions and the log; empty if the server gave none
+     */
+    record Answer(RegistryReply reply, String explanation) {}
+
     /**
      * Opens a stream of changes. The implementation limits the time until the first signal. After that the caller
      * decides how long a stream may be silent, and closes it. Signals are delivered one at a time, in order, and no

@@ -1,17 +1,15 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
-import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.OpenWatch;
 import io.rollcall.client.internal.servers.ServerList;
 import io.rollcall.client.internal.servers.WatchServers;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Watches one server to keep the {@link RegistryCache} fresh: a snapshot first, then each change. When a stream ends, it
@@ -21,7 +19,7 @@ import org.slf4j.event.Level;
  * supports watches or none can be reached for some seconds.
  */
 final class RegistryWatcher {
-    private static final Logger log = LoggerFactory.getLogger(RegistryWatcher.class);
+    private static final SafeLog log = SafeLog.of(RegistryWatcher.class);
 
     /** Longest pause of polling while a watch is being opened. */
     private static final Duration POLLING_DELAY = Duration.ofSeconds(3);
@@ -34,7 +32,7 @@ final class RegistryWatcher {
 
     private final WatchServers servers;
     private final ClientEnvironment environment;
-    private final Loop loop;
+    private final Supervisor loop;
     private final Duration snapshotLimit;
     private final EventCounter events;
     private final Poller poller;
@@ -57,12 +55,13 @@ final class RegistryWatcher {
             RegistryCache cache,
             ServerList servers,
             Poller poller,
+            Supervisor loop,
             ClientSettings.Calls calls,
             ClientEnvironment environment,
             EventCounter events) {
         this.servers = new WatchServers(servers, calls.retry(), environment.random());
         this.environment = environment;
-        this.loop = environment.loop();
+        this.loop = loop;
         this.snapshotLimit = calls.fetchTimeout();
         this.events = events;
         this.poller = poller;
@@ -101,10 +100,25 @@ final class RegistryWatcher {
             return;
         }
         applyLastChanges();
-        disconnect();
-        state.discard();
         servers.clear();
+        startWithSnapshot();
+    }
+
+    /** Goes on after a task threw, which counts as a failed watch. The task may have lost a change. */
+    void restart() {
+        if (!running) {
+            return;
+        }
+        if (connection != null) {
+            countFailure(connection, Duration.ZERO);
+        }
+        startWithSnapshot();
+    }
+
+    private void startWithSnapshot() {
         live = false;
+        state.discard();
+        disconnect();
         start();
     }
 
@@ -211,20 +225,29 @@ final class RegistryWatcher {
             Duration delay = refused.retryAfter();
             failed(from, "status " + status, delay == null ? Duration.ZERO : delay);
         } else {
-            log.debug("server {} does not support watches: {}", server, refused);
+            log.debug("server {} does not support watches: it answered {}", server, status);
             servers.unsupported(server, loop.nanos());
             ended(from);
         }
     }
 
     private void failed(OpenWatch from, String why, Duration retryAfter) {
+        int failures = countFailure(from, retryAfter);
+        String message = "the watch on server {} ended: {}";
+        if (live) {
+            log.info(message, from.server(), why);
+        } else {
+            log.failure(failures, message, from.server(), why);
+        }
+        ended(from);
+    }
+
+    /** Returns the number of consecutive failures at the server. */
+    private int countFailure(OpenWatch from, Duration retryAfter) {
         if (from.isStable()) {
             servers.stable(from.server());
         }
-        int failures = servers.failed(from.server(), retryAfter, loop.nanos());
-        log.atLevel(live ? Level.INFO : Failover.levelOf(failures))
-                .log("the watch on server {} ended: {}", from.server(), why);
-        ended(from);
+        return servers.failed(from.server(), retryAfter, loop.nanos());
     }
 
     private void ended(OpenWatch from) {
@@ -244,11 +267,12 @@ final class RegistryWatcher {
 
     private void disconnect() {
         preferenceTimer.cancel();
-        if (connection != null) {
-            connection.close();
-            connection = null;
-        }
         state.endStream();
+        OpenWatch last = connection;
+        connection = null;
+        if (last != null) {
+            last.close();
+        }
     }
 
     /** Periodically returns to the preferred server once it is available again. */

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,9 @@ public final class ServerAddress {
     /** The parts of a path: the context, the namespace, and the suffix for Eureka clients. */
     private static final Pattern PATH = Pattern.compile("(.*?/)(?:ns/([^/]+)/)?((?:eureka/)?(?:v2/)?)");
 
+    /** A comma before another URL, or at the end. Any other comma may belong to a password. */
+    private static final Pattern SEPARATOR = Pattern.compile(",[,\\s]*+(?=https?://|$)", Pattern.CASE_INSENSITIVE);
+
     private final URI base;
     private final String zone;
     private final @Nullable String authorization;
@@ -33,7 +37,8 @@ public final class ServerAddress {
     /**
      * Creates an address from a base URL.
      *
-     * @param url such as {@code http://localhost:8761/suffix/}; a missing final slash is added. With {@code
+     * @param url such as {@code http://localhost:8761/eureka/}; a missing final slash is added. If the path lacks {@code
+     *     /eureka}, the client also looks for the registry there. With {@code
      *     http://name:password@host/eureka/}, every request has Basic credentials
      * @param zone the server's zone; empty if zones are not used
      * @throws IllegalArgumentException if the URL is not http or https, has no host, or has a query, a fragment or an
@@ -78,6 +83,11 @@ public final class ServerAddress {
             throw new IllegalArgumentException("a server's URL is invalid: " + broken.getReason());
         }
         return of(parsed, zone);
+    }
+
+    /** Splits a list of URLs with commas, as Eureka's {@code defaultZone} has it. The URLs are not checked. */
+    public static List<String> split(String urls) {
+        return List.of(SEPARATOR.split(urls));
     }
 
     /**

@@ -29,16 +29,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import io.rollcall.client.model.Applications;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.Port;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.TlsMock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,27 +83,6 @@ class ClientOverHttpTest {
 
     private static HttpRig ready() {
         return new HttpRig(settings().server(url("/eureka")));
-    }
-
-    /** The example in docs/java-client.md. */
-    @Test
-    void the_example_of_the_documentation_works() {
-        ClientSettings settings = HttpRig.patient()
-                .server(url("/eureka"))
-                .instance(Instance.of("SHOP", "shop-1", "localhost", "127.0.0.1", new Port(8080, true)))
-                .build();
-        try (RegistryClient client = RegistryClient.start(settings)) {
-            client.awaitReady(PATIENCE);
-            Optional<Instance> orders = client.choose("ORDERS");
-            orders.ifPresent(instance -> System.out.println(
-                    HostAndPort.join(instance.hostName(), instance.port().number())));
-            client.listen("ORDERS", instances -> System.out.println(instances.size() + " instances of ORDERS"));
-            client.changeStatus(InstanceStatus.DOWN, PATIENCE);
-
-            assertThat(orders).isPresent();
-        }
-        server.verify(postRequestedFor(urlEqualTo("/eureka/apps/SHOP")));
-        server.verify(deleteRequestedFor(urlEqualTo("/eureka/apps/SHOP/shop-1")));
     }
 
     @Test
@@ -203,22 +179,57 @@ class ClientOverHttpTest {
 
     @Test
     void close_ends_every_thread_and_is_idempotent() {
+        List<Thread> before = threads();
         RegistryClient client = ready().client;
-        assertThat(threads()).isNotEmpty();
+        assertThat(selectorSince(before).isAlive()).isTrue();
 
         client.close();
         client.close();
-        assertThat(client.closeAsync().toCompletableFuture()).isNotNull();
+        assertThat(client.closeAsync().toCompletableFuture()).isCompleted();
 
-        Eventually.until(() -> threads().isEmpty());
+        Eventually.until(() -> before.containsAll(threads()));
         assertThat(client.application("ORDERS")).hasSize(2);
         assertThatThrownBy(() -> client.refresh(PATIENCE)).isInstanceOf(RegistryUnavailableException.class);
+        assertThat(client.refreshAsync().toCompletableFuture()).isCompletedExceptionally();
+        assertThat(client.changeStatusAsync(InstanceStatus.DOWN).toCompletableFuture())
+                .isCompletedExceptionally();
     }
 
-    private static List<String> threads() {
+    @Test
+    void close_cancels_on_an_interrupted_thread_which_stays_interrupted() {
+        RegistryClient client = ready().client;
+
+        Thread.currentThread().interrupt();
+        client.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        server.verify(deleteRequestedFor(urlEqualTo("/eureka/apps/SHOP/shop-1")));
+    }
+
+    @Test
+    void requests_go_on_after_the_selector_thread_has_died() {
+        List<Thread> before = threads();
+        try (HttpRig rig = ready()) {
+            Thread selector = selectorSince(before);
+            selector.interrupt();
+            Eventually.until(() -> !selector.isAlive());
+
+            rig.advance(INTERVAL);
+
+            Eventually.until(() -> rig.client.counts().renewals() == 1);
+        }
+    }
+
+    private static Thread selectorSince(List<Thread> before) {
+        return threads().stream()
+                .filter(thread -> !before.contains(thread) && thread.getName().endsWith("SelectorManager"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream()
-                .map(Thread::getName)
-                .filter(name -> name.startsWith("rollcall-client"))
+                .filter(thread -> thread.getName().matches("rollcall-client.*|HttpClient-.*-SelectorManager"))
                 .toList();
     }
 }

@@ -21,7 +21,7 @@ public final class HttpRig implements Loop, AutoCloseable {
                 settings,
                 new ClientEnvironment(
                         this,
-                        real.clock(),
+                        timers,
                         real.random(),
                         real.randomOfCaller(),
                         real.transport(),

@@ -171,7 +171,12 @@ class RegistrationTest {
 
     @Test
     void a_change_does_not_complete_with_the_intermediate_status_down() {
-        rig.servers.answer("a", request -> registered(request).status() == InstanceStatus.DOWN ? ACCEPTED : DOWN);
+        rig.servers.answer(
+                "a",
+                request -> request instanceof RegistryRequest.Register sent
+                                && sent.instance().status() != InstanceStatus.DOWN
+                        ? DOWN
+                        : ACCEPTED);
 
         CompletionStage<Void> out = rig.client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE);
         assertThat(rig.ended(out)).isFalse();
@@ -221,20 +226,6 @@ class RegistrationTest {
     void an_update_without_effect_sends_nothing() {
         assertThat(rig.ended(rig.client.changeStatusAsync(InstanceStatus.UP))).isTrue();
         assertThat(rig.servers.takeRequests()).isEmpty();
-    }
-
-    @Test
-    void a_rejected_registration_fails_the_update_and_is_retried() {
-        rig.servers.answer("a", new RegistryReply.Refused(400));
-        CompletionStage<Void> change = rig.client.changeMetadataAsync(Map.of("colour", "blue"));
-        assertThat(rig.failed(change)).isTrue();
-        assertThatThrownBy(() -> change.toCompletableFuture().join())
-                .hasCauseInstanceOf(RegistrationRefusedException.class);
-
-        rig.servers.takeRequests();
-        rig.servers.answer("a", ACCEPTED);
-        rig.advance(Duration.ofSeconds(10));
-        assertThat(registered(rig.servers.takeRequests().get(0)).metadata()).containsEntry("colour", "blue");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class ScriptedServers implements RegistryTransport {
     private final List<Asked> asked = new ArrayList<>();
     private final List<Runnable> held = new ArrayList<>();
     private final ManualLoop loop;
-    private boolean holding;
+    private Predicate<String> holding = host -> false;
 
     ScriptedServers(ManualLoop loop) {
         this.loop = loop;
@@ -53,12 +54,17 @@ public final class ScriptedServers implements RegistryTransport {
 
     /** Delays all answers from now on. */
     void hold() {
-        holding = true;
+        holding = host -> true;
+    }
+
+    /** Delays the answers of one server from now on. */
+    void hold(String host) {
+        holding = host::equals;
     }
 
     /** Sends the delayed answers, as the servers answer now. */
     void release() {
-        holding = false;
+        holding = host -> false;
         List<Runnable> all = List.copyOf(held);
         held.clear();
         all.forEach(Runnable::run);
@@ -132,7 +138,7 @@ public final class ScriptedServers implements RegistryTransport {
         Runnable answer = () -> whenAnswered.accept(
                 servers.getOrDefault(host, any -> new RegistryReply.Unreachable("connection refused"))
                         .apply(request));
-        if (holding) {
+        if (holding.test(host)) {
             held.add(answer);
         } else {
             answer.run();

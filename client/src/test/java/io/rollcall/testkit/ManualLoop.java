@@ -5,20 +5,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.PriorityQueue;
+import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.Timer;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * A loop with virtual time. Tasks and timers run only when a test calls {@link #settle} or {@link #advance}, timers in
  * the order of their time. Also provides the time of day, which a test can set independently.
- * Only {@link #execute} and {@link #nanos} may be called by other threads.
+ * Other threads may only call {@link #execute} and {@link #nanos}, and cancel timers.
  */
 public final class ManualLoop implements Loop, InstantSource {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final PriorityQueue<Waiting> timers =
-            new PriorityQueue<>(Comparator.comparingLong(Waiting::atNanos).thenComparingLong(Waiting::number));
+    private final NavigableSet<Waiting> timers = new ConcurrentSkipListSet<>(
+            Comparator.comparingLong(Waiting::atNanos).thenComparingLong(Waiting::number));
     private volatile long nanos = 5_000_000_000L;
     private long numbers;
     private Instant timeOfDay = Instant.ofEpochMilli(1_700_000_000_000L);
@@ -65,8 +66,8 @@ public final class ManualLoop implements Loop, InstantSource {
     public void advance(Duration time) {
         settle();
         long end = nanos + time.toNanos();
-        while (!timers.isEmpty() && timers.peek().atNanos() <= end) {
-            Waiting next = timers.remove();
+        NavigableSet<Waiting> due = timers.headSet(new Waiting(end, Long.MAX_VALUE, () -> {}), true);
+        for (Waiting next = due.pollFirst(); next != null; next = due.pollFirst()) {
             moveTo(next.atNanos());
             next.task().run();
             settle();

@@ -20,6 +20,18 @@ public interface Loop {
      */
     Timer after(Duration delay, Runnable task);
 
+    /**
+     * Runs {@code task} on the loop after each {@code interval}, also if an earlier run threw. Thread-safe.
+     *
+     * @param interval more than zero
+     * @return cancels all runs that have not started
+     */
+    default Timer every(Duration interval, Runnable task) {
+        Repetition repetition = new Repetition(this, interval, task);
+        repetition.scheduleNext();
+        return repetition;
+    }
+
     /** A scheduled task. */
     @FunctionalInterface
     interface Timer {

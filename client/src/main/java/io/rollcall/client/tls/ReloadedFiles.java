@@ -1,5 +1,6 @@
 package io.rollcall.client.tls;
 
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,15 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A value that is computed from PEM files, and computed again when the files change. While the files are missing, half
  * written or do not fit together, the last good value stays in use. Thread-safe.
  */
 final class ReloadedFiles<T> {
-    private static final Logger log = LoggerFactory.getLogger(ReloadedFiles.class);
+    private static final SafeLog log = SafeLog.of(ReloadedFiles.class);
 
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -64,10 +63,7 @@ final class ReloadedFiles<T> {
 
     /** Looks at the files every 10 s, on an executor that may block, as long as the loop runs. */
     void watch(Loop loop, Executor blocking) {
-        loop.after(INTERVAL, () -> {
-            watch(loop, blocking);
-            blocking.execute(this::refresh);
-        });
+        loop.every(INTERVAL, () -> blocking.execute(this::refresh));
     }
 
     /** Reads the files again, and logs a cause only once for which they cannot be used. */

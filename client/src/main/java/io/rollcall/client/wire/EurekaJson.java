@@ -2,6 +2,7 @@ package io.rollcall.client.wire;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
@@ -13,15 +14,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes the JSON documents of the Eureka protocol. Every reader throws {@link MalformedDocumentException} for
  * a document that it cannot read, and {@link io.rollcall.client.model.InvalidInstanceException} for an invalid instance.
  */
 public final class EurekaJson {
-    private static final Logger log = LoggerFactory.getLogger(EurekaJson.class);
+    private static final SafeLog log = SafeLog.of(EurekaJson.class);
 
     private EurekaJson() {}
 

@@ -1,5 +1,6 @@
 package io.rollcall.client.internal.directory;
 
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Applications;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.LimitedInputStream;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A copy of the registry in a file, for a start while no server answers. It has a header line (format, time of creation,
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * @param maxBytes largest accepted size, of the file and of its uncompressed content
  */
 public record DiskSnapshot(Path path, long maxBytes) {
-    private static final Logger log = LoggerFactory.getLogger(DiskSnapshot.class);
+    private static final SafeLog log = SafeLog.of(DiskSnapshot.class);
 
     private static final String MAGIC = "rollcall-snapshot-1";
 

@@ -3,6 +3,7 @@ package io.rollcall.client.internal.directory;
 import io.rollcall.client.Directory;
 import io.rollcall.client.Subscription;
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.model.Instance;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,15 +11,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The listeners by application. Each one has at most one pending call, which reads the newest directory when it runs, so
  * nothing piles up however fast the registry changes. Thread-safe.
  */
 public final class Listeners {
-    private static final Logger log = LoggerFactory.getLogger(Listeners.class);
+    private static final SafeLog log = SafeLog.of(Listeners.class);
 
     private final Executor executor;
     private final Supplier<Directory> newest;
@@ -51,6 +50,14 @@ public final class Listeners {
         }
     }
 
+    /** Calls each listener, because a task that threw may have lost a call. */
+    public void restart() {
+        for (Listener listener : listeners) {
+            listener.waiting.set(false);
+            call(listener);
+        }
+    }
+
     private void call(Listener listener) {
         if (listener.waiting.compareAndSet(false, true)) {
             executor.execute(() -> run(listener));
@@ -65,7 +72,7 @@ public final class Listeners {
         }
         try {
             listener.consumer.accept(newest.get().application(listener.app));
-        } catch (RuntimeException failure) {
+        } catch (Throwable failure) {
             events.failedListeners.increment();
             log.error("a listener for {} failed", listener.app, failure);
         }

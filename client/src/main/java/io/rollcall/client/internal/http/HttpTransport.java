@@ -13,6 +13,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.LimitedInputStream;
@@ -24,17 +25,17 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,49 +43,69 @@ import org.jspecify.annotations.Nullable;
  * The Eureka protocol over HTTP/1.1. Redirects are not followed: an answer with status 3xx counts as refused. An answer
  * counts only if it arrives completely, in time and within its size limit.
  *
- * @param http must not follow redirects
- * @param executor decodes answers, which takes long for large ones
- * @param loop runs the timeouts
- * @param maxBodyBytes largest accepted list of instances, compressed or not
- * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
+ * <p>Each request blocks a thread of the executor. {@link HttpClient#sendAsync} would deliver its result on the common
+ * pool, which the application may occupy.
  */
-public record HttpTransport(
-        HttpClient http, Executor executor, Loop loop, ClientSettings.Calls calls, long maxBodyBytes, String listQuery)
-        implements RegistryTransport {
+public final class HttpTransport implements RegistryTransport {
     /** Largest accepted answer to a write. */
     private static final long MAX_SMALL_BODY = 1 << 20;
 
-    public HttpTransport(HttpClient http, Executor executor, Loop loop, ClientSettings.Calls calls, long maxBodyBytes) {
-        this(http, executor, loop, calls, maxBodyBytes, "");
+    /** In characters. */
+    private static final int LONGEST_EXPLANATION = 300;
+
+    private final Supplier<HttpClient> http;
+    private final Executor executor;
+    private final Loop loop;
+    private final ClientSettings.Calls calls;
+    private final long maxBodyBytes;
+    private final String listQuery;
+    private final EurekaPaths paths = new EurekaPaths();
+
+    /**
+     * Creates a transport.
+     *
+     * @param http must not follow redirects, and must have another executor
+     * @param executor sends requests and decodes answers; needs a thread for each running request and watch
+     * @param loop runs the timeouts
+     * @param maxBodyBytes largest accepted list of instances, compressed or not
+     * @param listQuery added to the URLs of the list and the delta; empty, or with its question mark
+     */
+    public HttpTransport(
+            Supplier<HttpClient> http,
+            Executor executor,
+            Loop loop,
+            ClientSettings.Calls calls,
+            long maxBodyBytes,
+            String listQuery) {
+        this.http = http;
+        this.executor = executor;
+        this.loop = loop;
+        this.calls = calls;
+        this.maxBodyBytes = maxBodyBytes;
+        this.listQuery = listQuery;
     }
 
     @Override
     public void send(ServerAddress server, RegistryRequest request, Consumer<RegistryReply> whenAnswered) {
-        Duration timeout = timeout(request);
+        exchange(server, request, answer -> whenAnswered.accept(answer.reply()));
+    }
+
+    @Override
+    public void exchange(ServerAddress server, RegistryRequest request, Consumer<Answer> whenAnswered) {
+        new TimedRequest(() -> paths.send(server, request, base -> sendNow(server, base, request)), whenAnswered)
+                .start(executor, loop, timeout(request));
+    }
+
+    private Answer sendNow(ServerAddress server, URI base, RegistryRequest request) {
         long limit = isFetch(request) ? maxBodyBytes : MAX_SMALL_BODY;
-        CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
-        CompletableFuture<Void> unusedCall = answer.thenAccept(whenAnswered);
         try {
-            CompletableFuture<HttpResponse<byte[]>> exchange = http.sendAsync(
-                    httpRequest(server, request).timeout(timeout).build(),
-                    head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
-            // The timeout of the HTTP client covers only the head of the answer. This one also covers the body.
-            Loop.Timer timer = loop.after(timeout, () -> {
-                answer.complete(
-                        new RegistryReply.Unreachable("no complete answer within " + timeout.toMillis() + " ms"));
-                exchange.cancel(true);
-            });
-            var unusedReply = exchange.handleAsync(
-                    (response, failure) -> {
-                        RegistryReply reply = failure == null
-                                ? reply(request, response)
-                                : new RegistryReply.Unreachable(reasonOf(failure));
-                        timer.cancel();
-                        return answer.complete(reply);
-                    },
-                    executor);
-        } catch (IllegalArgumentException | RejectedExecutionException | SecurityException unsendable) {
-            answer.complete(new RegistryReply.Unreachable(reasonOf(unsendable)));
+            HttpResponse<byte[]> response = http.get()
+                    .send(
+                            authorized(server, httpRequest(server, base, request), "application/json"),
+                            head -> new LimitedBody(head, head.statusCode() == 200 ? limit : MAX_SMALL_BODY));
+            return new Answer(reply(request, response), explanation(response));
+        } catch (IOException | InterruptedException failure) {
+            return TimedRequest.unreachable(reasonOf(failure));
         }
     }
 
@@ -99,19 +120,9 @@ public record HttpTransport(
     public Stream watch(ServerAddress server, @Nullable String since, Consumer<WatchSignal> signals) {
         HttpWatch watch = new HttpWatch(loop, executor, maxBodyBytes, signals);
         String url = root(server) + "api/v1/watch" + (since == null ? "" : "?since=" + encode(since));
-        try {
-            // No request timeout: some JDK versions would apply it to the body, which never ends.
-            CompletableFuture<HttpResponse<Void>> exchange =
-                    http.sendAsync(request(server, url, "text/event-stream").build(), watch);
-            watch.started(exchange, calls.requestTimeout());
-            var unused = exchange.whenComplete((head, failure) -> {
-                if (failure != null) {
-                    watch.onError(failure);
-                }
-            });
-        } catch (IllegalArgumentException | RejectedExecutionException | SecurityException unsendable) {
-            watch.onError(unsendable);
-        }
+        // No request timeout: some JDK versions would apply it to the body, which never ends.
+        watch.start(
+                () -> http.get().send(authorized(server, to(url), "text/event-stream"), watch), calls.requestTimeout());
         return watch;
     }
 
@@ -127,55 +138,68 @@ public record HttpTransport(
         if (tls != null) {
             return TlsFailure.explain(tls);
         }
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof UnresolvedAddressException) {
+                return "cannot connect, because its host name is unknown; check its URL";
+            }
+            if (each instanceof Error) {
+                return "the request failed in this process: " + each;
+            }
+        }
+        if (cause instanceof HttpConnectTimeoutException) {
+            return "cannot connect in time; check that its host is up, and that no firewall blocks it";
+        }
         if (cause instanceof ConnectException) {
             return "cannot connect; check its URL, and that it runs";
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.toString();
     }
 
-    private HttpRequest.Builder httpRequest(ServerAddress server, RegistryRequest request) {
+    private HttpRequest.Builder httpRequest(ServerAddress server, URI base, RegistryRequest request) {
         if (request instanceof RegistryRequest.Register register) {
             Instance instance = register.instance();
-            return eureka(server, "apps/" + encode(instance.app()))
+            return to(base + "apps/" + encode(instance.app()))
                     .header("Content-Type", "application/json")
                     .POST(HttpRequest.BodyPublishers.ofByteArray(EurekaJson.registration(instance)));
         }
         if (request instanceof RegistryRequest.Renew renew) {
             String version = "?status=" + renew.status() + "&lastDirtyTimestamp=" + renew.lastDirtyTimestamp();
-            return eureka(server, "apps/" + path(renew.key()) + version).PUT(HttpRequest.BodyPublishers.noBody());
+            return to(base + "apps/" + path(renew.key()) + version).PUT(HttpRequest.BodyPublishers.noBody());
         }
         if (request instanceof RegistryRequest.Cancel cancel) {
-            return eureka(server, "apps/" + path(cancel.key())).DELETE();
+            return to(base + "apps/" + path(cancel.key())).DELETE();
         }
         if (request instanceof RegistryRequest.Drain drain) {
             String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
                     + drain.limit().toMillis() + "ms";
-            return request(server, url, "application/json").POST(HttpRequest.BodyPublishers.noBody());
+            return to(url).POST(HttpRequest.BodyPublishers.noBody());
         }
         if (request instanceof RegistryRequest.Undrain undrain) {
-            return status(server, undrain.key(), InstanceStatus.UP).DELETE();
+            return status(base, undrain.key(), InstanceStatus.UP).DELETE();
         }
         if (request instanceof RegistryRequest.SetOverride set) {
-            return status(server, set.key(), set.status()).PUT(HttpRequest.BodyPublishers.noBody());
+            return status(base, set.key(), set.status()).PUT(HttpRequest.BodyPublishers.noBody());
         }
         if (request instanceof RegistryRequest.RemoveOverride remove) {
-            return status(server, remove.key(), remove.own()).DELETE();
+            return status(base, remove.key(), remove.own()).DELETE();
         }
-        return eureka(server, (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
+        return to(base + (request instanceof RegistryRequest.FetchDelta ? "apps/delta" : "apps") + listQuery)
                 .header("Accept-Encoding", "gzip");
     }
 
-    private static HttpRequest.Builder status(ServerAddress server, InstanceKey key, InstanceStatus value) {
-        return eureka(server, "apps/" + path(key) + "/status?value=" + value);
+    private static HttpRequest.Builder status(URI base, InstanceKey key, InstanceStatus value) {
+        return to(base + "apps/" + path(key) + "/status?value=" + value);
     }
 
-    private static HttpRequest.Builder eureka(ServerAddress server, String path) {
-        return request(server, server.base() + path, "application/json");
+    private static HttpRequest.Builder to(String url) {
+        return HttpRequest.newBuilder(URI.create(url));
     }
 
-    private static HttpRequest.Builder request(ServerAddress server, String url, String accept) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Accept", accept);
-        return server.authorization() == null ? request : request.header("Authorization", server.authorization());
+    private static HttpRequest authorized(ServerAddress server, HttpRequest.Builder request, String accept) {
+        if (server.authorization() != null) {
+            request.header("Authorization", server.authorization());
+        }
+        return request.header("Accept", accept).build();
     }
 
     private static String path(InstanceKey key) {
@@ -217,6 +241,22 @@ public record HttpTransport(
         return header(response, "Content-Type").startsWith("text/html")
                 ? new RegistryReply.Unreadable("the answer to a write is a web page")
                 : new RegistryReply.Accepted();
+    }
+
+    /** Reads a node's problem document, or the plain text with which Eureka refuses a registration. */
+    private static String explanation(HttpResponse<byte[]> response) {
+        if (response.statusCode() < 400) {
+            return "";
+        }
+        String text;
+        try {
+            text = RollcallJson.readDetail(response.body());
+        } catch (MalformedDocumentException noJson) {
+            boolean isPlain = response.statusCode() == 400
+                    && !header(response, "Content-Type").contains("html");
+            text = isPlain ? new String(response.body(), StandardCharsets.UTF_8) : "";
+        }
+        return Excerpt.of(text.strip(), LONGEST_EXPLANATION);
     }
 
     static String messageOf(Exception broken) {

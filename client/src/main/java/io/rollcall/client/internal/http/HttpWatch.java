@@ -11,10 +11,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,13 +45,14 @@ public final class HttpWatch
     private final EventStream events;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile Flow.@Nullable Subscription subscription;
-    private volatile @Nullable CompletableFuture<?> exchange;
+    private volatile @Nullable Future<?> exchange;
     private volatile Loop.Timer headTimer = () -> {};
-    private volatile boolean streaming;
     /** Size of the current snapshot. Used only by the thread that delivers bytes, like {@link #emitted}. */
     private long snapshotBytes;
 
     private boolean emitted;
+    /** Whether an event was lost. No later event may follow, even if a full heap has no room for the last signal. */
+    private boolean damaged;
 
     public HttpWatch(Loop loop, Executor executor, long maxSnapshotBytes, Consumer<WatchSignal> signals) {
         this.loop = loop;
@@ -57,16 +62,29 @@ public final class HttpWatch
         this.events = new EventStream(Math.min(MAX_EVENT_BYTES, maxSnapshotBytes), new Decoder());
     }
 
-    /** Sets the exchange that {@link #close} cancels, and the longest wait for the head of the answer. */
-    void started(CompletableFuture<?> request, Duration headTimeout) {
-        exchange = request;
-        headTimer = loop.after(
+    /**
+     * Sends the request on the executor.
+     *
+     * @param request blocks until the head of the answer; {@link #close} interrupts it
+     */
+    void start(Callable<?> request, Duration headTimeout) {
+        FutureTask<?> running = new FutureTask<>(() -> send(request), null);
+        exchange = running;
+        // The timer repeats, because a full heap may have no room for the signal.
+        headTimer = loop.every(
                 headTimeout, () -> end(new WatchSignal.Broken("no answer within " + headTimeout.toMillis() + " ms")));
-        if (streaming) {
-            headTimer.cancel();
+        try {
+            executor.execute(running);
+        } catch (RejectedExecutionException closed) {
+            onError(closed);
         }
-        if (ended.get()) {
-            cancelExchange();
+    }
+
+    private void send(Callable<?> request) {
+        try {
+            request.call();
+        } catch (Exception | Error failure) {
+            onError(failure);
         }
     }
 
@@ -76,12 +94,10 @@ public final class HttpWatch
     }
 
     private void end(@Nullable WatchSignal last) {
-        if (ended.compareAndSet(false, true)) {
-            if (last != null) {
-                signals.accept(last);
-            }
-            cancelExchange();
+        if (ended.compareAndSet(false, true) && last != null) {
+            signals.accept(last);
         }
+        cancelExchange();
     }
 
     private void cancelExchange() {
@@ -90,7 +106,7 @@ public final class HttpWatch
         if (bytes != null) {
             bytes.cancel();
         }
-        CompletableFuture<?> request = exchange;
+        Future<?> request = exchange;
         if (request != null) {
             request.cancel(true);
         }
@@ -105,12 +121,11 @@ public final class HttpWatch
 
     @Override
     public HttpResponse.BodySubscriber<Void> apply(HttpResponse.ResponseInfo head) {
-        headTimer.cancel();
         String type = head.headers().firstValue("Content-Type").orElse("").toLowerCase(Locale.ROOT);
         String encoding = head.headers().firstValue("Content-Encoding").orElse("identity");
         if (head.statusCode() == 200 && type.startsWith("text/event-stream") && encoding.equalsIgnoreCase("identity")) {
-            streaming = true;
             emit(new WatchSignal.Opened());
+            headTimer.cancel();
         } else {
             end(new WatchSignal.Refused(head.statusCode(), retryAfter(head)));
         }
@@ -142,7 +157,7 @@ public final class HttpWatch
 
     @Override
     public void onNext(List<ByteBuffer> piece) {
-        if (ended.get()) {
+        if (ended.get() || damaged) {
             return;
         }
         emitted = false;
@@ -152,6 +167,10 @@ public final class HttpWatch
             }
         } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
             end(new WatchSignal.Unreadable(HttpTransport.messageOf(broken)));
+            return;
+        } catch (RuntimeException | Error failure) {
+            damaged = true;
+            onError(failure);
             return;
         }
         if (!emitted) {

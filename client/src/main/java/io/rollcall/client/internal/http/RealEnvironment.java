@@ -1,5 +1,7 @@
 package io.rollcall.client.internal.http;
 
+import com.fasterxml.jackson.core.Version;
+import com.fasterxml.jackson.core.json.PackageVersion;
 import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.loop.ThreadLoop;
@@ -7,57 +9,124 @@ import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.client.tls.UnusableFileException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.WeakHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Creates the real clock, random numbers, threads and sockets. All threads are daemons. */
 public final class RealEnvironment {
+    /** The oldest jackson-core 2 that has the limits which the client sets for a document. */
+    private static final int OLDEST_JACKSON_MINOR = 16;
+
+    /** Longest wait for threads at the end. Only a listener, a name look-up or a disk can delay one. */
+    private static final Duration THREADS_END = Duration.ofMillis(500);
+
+    private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final ThreadLoop loop = new ThreadLoop(named("rollcall-client"));
+    private final ThreadLoop callbacks = new ThreadLoop(named("rollcall-client-callbacks"));
+
+    /** A thread for each running request, so that no slow server or large list delays a renewal. */
+    private final ExecutorService requests = Executors.newCachedThreadPool(named("rollcall-client-request"));
+
+    /** For sockets and files. It drops tasks after its end: the JDK would move a rejected task to the common pool. */
+    private final ExecutorService io = new ThreadPoolExecutor(
+            2,
+            2,
+            0,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            named("rollcall-client-io"),
+            new ThreadPoolExecutor.DiscardPolicy());
+
     private RealEnvironment() {}
 
-    /** Throws IllegalArgumentException if the file of {@link ClientSettings.Builder#trust} cannot be used. */
+    /**
+     * Creates the environment of one client.
+     *
+     * @throws IllegalArgumentException if the file of {@link ClientSettings.Builder#trust} cannot be used
+     * @throws IllegalStateException if jackson-core is too old
+     */
     public static ClientEnvironment open(ClientSettings settings) {
-        Optional<TrustedFile> trusted =
-                Optional.ofNullable(settings.calls().trusted()).map(RealEnvironment::trusted);
-        ThreadLoop loop = new ThreadLoop("rollcall-client");
-        ThreadLoop callbacks = new ThreadLoop("rollcall-client-callbacks");
-        // Two threads, so that a renewal can be sent while a large answer is decoded.
-        ExecutorService io = Executors.newFixedThreadPool(2, task -> {
-            Thread thread = new Thread(task, "rollcall-client-io");
-            thread.setDaemon(true);
-            return thread;
-        });
-        HttpClient.Builder http = HttpClient.newBuilder()
+        requireJackson();
+        return new RealEnvironment().start(settings);
+    }
+
+    private static void requireJackson() {
+        Version found = PackageVersion.VERSION;
+        if (found.getMinorVersion() < OLDEST_JACKSON_MINOR) {
+            throw new IllegalStateException("Rollcall's client needs jackson-core 2." + OLDEST_JACKSON_MINOR
+                    + " or later, but this application has " + found + "; raise the version in its build");
+        }
+    }
+
+    private ClientEnvironment start(ClientSettings settings) {
+        HttpClient.Builder builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(settings.calls().connectTimeout())
                 .executor(io);
-        trusted.ifPresent(file -> {
-            http.sslContext(file.context());
-            file.watch(loop, io);
-        });
+        Optional.ofNullable(settings.calls().trusted())
+                .map(RealEnvironment::trusted)
+                .ifPresent(file -> {
+                    builder.sslContext(file.context());
+                    file.watch(loop, io);
+                });
+        OwnHttpClient http = OwnHttpClient.open(builder);
         return new ClientEnvironment(
                 loop,
                 InstantSource.system(),
                 new SplittableRandom(),
                 ThreadLocalRandom::current,
                 new HttpTransport(
-                        http.build(),
-                        io,
+                        http,
+                        requests,
                         loop,
                         settings.calls(),
-                        settings.lookUp().maxBodyBytes()),
+                        settings.lookUp().maxBodyBytes(),
+                        ""),
                 io,
                 callbacks::execute,
-                () -> {
-                    loop.close();
-                    io.shutdown();
-                    // After all pending callbacks.
-                    callbacks.execute(callbacks::close);
-                });
+                () -> close(http));
+    }
+
+    private ThreadFactory named(String name) {
+        return task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            threads.add(thread);
+            return thread;
+        };
+    }
+
+    private void close(OwnHttpClient http) {
+        long deadline = System.nanoTime() + THREADS_END.toNanos();
+        loop.close();
+        requests.shutdownNow();
+        io.shutdown();
+        // After all pending callbacks.
+        callbacks.execute(callbacks::close);
+        try {
+            http.close(THREADS_END);
+            for (Thread thread : List.copyOf(threads)) {
+                if (thread != Thread.currentThread()) {
+                    TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static TrustedFile trusted(Path file) {

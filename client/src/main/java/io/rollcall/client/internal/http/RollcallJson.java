@@ -105,6 +105,11 @@ final class RollcallJson {
         return Excerpt.of(Json.readObject(json, parser -> textField(parser, "why")), 200);
     }
 
+    /** Returns the detail of a problem document, or an empty text without one. */
+    static String readDetail(byte[] json) {
+        return Json.readObject(json, parser -> textField(parser, "detail"));
+    }
+
     /** Reads the answer to a drain. The count of nodes includes only those that answered. */
     static Drained readDrained(byte[] json) {
         return Json.readObject(json, parser -> {

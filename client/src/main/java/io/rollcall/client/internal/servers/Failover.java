@@ -1,37 +1,47 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.EventCounter;
+import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** Sends a request to one server after another, each once, until one gives a final answer. Confined to the loop. */
 public final class Failover {
-    private static final Logger log = LoggerFactory.getLogger(Failover.class);
+    private static final SafeLog log = SafeLog.of(Failover.class);
 
     private final ServerList servers;
     private final RegistryTransport transport;
-    private final Loop loop;
+    private final Supervisor loop;
     private final EventCounter events;
     private final Consumer<ServerAddress> whenMoved;
+    private final LastCauses causes = new LastCauses();
+    private final List<Call> running = new ArrayList<>();
     private @Nullable ServerAddress lastWorking;
+    /** How long a server may be silent until the next one is asked, too; null until {@link #hurry}. */
+    private @Nullable Duration patience;
 
     /** @param whenMoved called with a server that answers again after a failure, or instead of another one */
     public Failover(
-            ServerList servers, ClientEnvironment environment, EventCounter events, Consumer<ServerAddress> whenMoved) {
+            ServerList servers,
+            RegistryTransport transport,
+            Supervisor loop,
+            EventCounter events,
+            Consumer<ServerAddress> whenMoved) {
         this.servers = servers;
-        this.transport = environment.transport();
-        this.loop = environment.loop();
+        this.transport = transport;
+        this.loop = loop;
         this.events = events;
         this.whenMoved = whenMoved;
     }
@@ -55,59 +65,119 @@ public final class Failover {
      * @param whenDone receives the final answer; if there is none, a doubtful answer, or else the last one
      */
     public void send(RegistryRequest request, Predicate<RegistryReply> doubtful, Consumer<RegistryReply> whenDone) {
-        next(request, doubtful, null, whenDone, servers.inOrder(loop.nanos()).iterator());
+        Call call = new Call(request, doubtful, whenDone);
+        running.add(call);
+        call.askNext();
     }
 
-    private void next(
-            RegistryRequest request,
-            Predicate<RegistryReply> doubtful,
-            @Nullable RegistryReply doubtfulReply,
-            Consumer<RegistryReply> whenDone,
-            Iterator<ServerAddress> order) {
-        ServerAddress server = order.next();
-        transport.send(
-                server,
-                request,
-                reply -> loop.execute(() -> {
-                    Verdict verdict = verdict(request, reply);
-                    if (verdict == Verdict.SERVER_FAILED) {
-                        failed(server, reply);
-                    } else {
-                        succeeded(server);
-                    }
-                    RegistryReply lastDoubtful = doubtful.test(reply) ? reply : doubtfulReply;
-                    if (verdict == Verdict.FINAL && !doubtful.test(reply)) {
-                        whenDone.accept(reply);
-                    } else if (order.hasNext()) {
-                        events.failovers.increment();
-                        next(request, doubtful, lastDoubtful, whenDone, order);
-                    } else {
-                        whenDone.accept(lastDoubtful == null ? reply : lastDoubtful);
-                    }
-                }));
+    /** Lets running and later requests reach every server within {@code limit}, even if some servers are silent. */
+    public void hurry(Duration limit) {
+        // One share is for a request that has to wait for a running one.
+        patience = limit.dividedBy(servers.all().size() + 1L);
+        running.forEach(Call::limitSilence);
     }
 
-    private void failed(ServerAddress server, RegistryReply reply) {
-        ServerList.Quarantine quarantine = servers.failed(server, loop.nanos());
-        log.atLevel(levelOf(quarantine.failures()))
-                .log(
-                        "server {} failed: {}. The client prefers other servers for {} s",
-                        server,
-                        describe(reply),
-                        Math.max(1, quarantine.time().toSeconds()));
-        if (reply instanceof RegistryReply.Unreadable) {
+    /** Forgets all running requests. Their senders get no answer. */
+    public void abandon() {
+        List.copyOf(running).forEach(Call::end);
+    }
+
+    /** Names each server, and why it failed last. Thread-safe. */
+    public String causes() {
+        return causes.of(servers.all());
+    }
+
+    /** One request on its way through the servers. */
+    private final class Call {
+        private final RegistryRequest request;
+        private final Predicate<RegistryReply> doubtful;
+        private final Consumer<RegistryReply> whenDone;
+        private final Iterator<ServerAddress> order =
+                servers.inOrder(loop.nanos()).iterator();
+        /** The servers that have not answered yet; more than one only after {@link #hurry}. */
+        private final List<ServerAddress> asked = new ArrayList<>();
+
+        private @Nullable RegistryReply doubtfulReply;
+        private Loop.Timer silenceTimer = () -> {};
+
+        Call(RegistryRequest request, Predicate<RegistryReply> doubtful, Consumer<RegistryReply> whenDone) {
+            this.request = request;
+            this.doubtful = doubtful;
+            this.whenDone = whenDone;
+        }
+
+        void askNext() {
+            ServerAddress server = order.next();
+            asked.add(server);
+            limitSilence();
+            transport.exchange(server, request, loop.callback(answer -> answered(server, answer)));
+        }
+
+        void limitSilence() {
+            silenceTimer.cancel();
+            if (patience != null && order.hasNext()) {
+                String cause = "no answer within " + patience.toMillis() + " ms";
+                silenceTimer = loop.after(patience, () -> {
+                    asked.forEach(silent -> failed(silent, cause));
+                    failOver();
+                });
+            }
+        }
+
+        private void failOver() {
+            events.failovers.increment();
+            askNext();
+        }
+
+        private void answered(ServerAddress server, Answer answer) {
+            if (!asked.remove(server)) {
+                return;
+            }
+            RegistryReply reply = answer.reply();
+            Verdict verdict = judge(server, request, answer);
+            boolean isDoubtful = doubtful.test(reply);
+            doubtfulReply = isDoubtful ? reply : doubtfulReply;
+            if (verdict == Verdict.FINAL && !isDoubtful) {
+                end();
+                whenDone.accept(reply);
+            } else if (order.hasNext()) {
+                failOver();
+            } else if (asked.isEmpty()) {
+                end();
+                whenDone.accept(doubtfulReply == null ? reply : doubtfulReply);
+            }
+        }
+
+        void end() {
+            asked.clear();
+            silenceTimer.cancel();
+            running.remove(this);
+        }
+    }
+
+    /** Records what an answer says about its server. */
+    private Verdict judge(ServerAddress server, RegistryRequest request, Answer answer) {
+        causes.note(server, request, answer);
+        if (answer.reply() instanceof RegistryReply.Unreadable) {
             events.unreadableAnswers.increment();
         }
+        Verdict verdict = verdict(request, answer.reply());
+        if (verdict == Verdict.SERVER_FAILED) {
+            failed(server, LastCauses.describe(server, request, answer));
+        } else {
+            succeeded(server);
+        }
+        return verdict;
     }
 
-    private static String describe(RegistryReply failure) {
-        if (failure instanceof RegistryReply.Unreachable unreachable) {
-            return unreachable.reason();
-        }
-        if (failure instanceof RegistryReply.Unreadable unreadable) {
-            return "its answer cannot be read: " + unreadable.reason();
-        }
-        return "it answered " + (failure instanceof RegistryReply.Refused refused ? refused.status() : 404);
+    private void failed(ServerAddress server, String cause) {
+        ServerList.Quarantine quarantine = servers.failed(server, loop.nanos());
+        log.failure(
+                quarantine.failures(),
+                "server {} failed: {}. The client prefers other servers for {} s",
+                server,
+                cause,
+                Math.max(1, quarantine.time().toSeconds()));
     }
 
     private void succeeded(ServerAddress server) {
@@ -122,19 +192,14 @@ public final class Failover {
         }
     }
 
-    /** Only the 1st, 2nd, 4th, 8th... consecutive failure is a warning, so that an outage does not flood the log. */
-    public static Level levelOf(int failuresInARow) {
-        return Integer.bitCount(failuresInARow) == 1 ? Level.WARN : Level.DEBUG;
-    }
-
     private static Verdict verdict(RegistryRequest request, RegistryReply reply) {
-        if (reply instanceof RegistryReply.Unreadable || reply instanceof RegistryReply.Unreachable) {
+        if (Replies.isFault(reply)) {
             return Verdict.SERVER_FAILED;
         }
-        if (!(reply instanceof RegistryReply.Unknown || reply instanceof RegistryReply.Refused)) {
+        if (Replies.isSuccess(reply)) {
             return Verdict.FINAL;
         }
-        int status = reply instanceof RegistryReply.Refused refused ? refused.status() : 404;
+        int status = Replies.refusalStatus(reply);
         if (request instanceof RegistryRequest.Drain) {
             // A Eureka server works, but does not support drains.
             boolean unsupported = status == 501 || (status < 500 && status != 429);
@@ -144,9 +209,9 @@ public final class Failover {
             // After status 400, the registration is invalid, not the server. Another server may still accept it.
             return status == 400 ? Verdict.TRY_ANOTHER : Verdict.SERVER_FAILED;
         }
-        // Without a full list the base URL is wrong. A Eureka server with deltas disabled answers 403.
+        // A Eureka server with deltas disabled answers 403.
         boolean isAnswer = status == 404
-                ? !(request instanceof RegistryRequest.FetchAll)
+                ? !Replies.isAlwaysFound(request)
                 : status == 403 && request instanceof RegistryRequest.FetchDelta;
         return isAnswer ? Verdict.FINAL : Verdict.SERVER_FAILED;
     }

@@ -3,6 +3,7 @@ package io.rollcall.client.internal.servers;
 import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.util.function.BiConsumer;
@@ -17,7 +18,7 @@ public final class OpenWatch {
     private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
 
     private final ServerAddress server;
-    private final Loop loop;
+    private final Supervisor loop;
     private final Duration snapshotLimit;
     private final BiConsumer<OpenWatch, WatchSignal> signals;
 
@@ -33,7 +34,7 @@ public final class OpenWatch {
      * @param signals called on the loop, and never after {@link #close}
      */
     public OpenWatch(
-            ServerAddress server, Loop loop, Duration snapshotLimit, BiConsumer<OpenWatch, WatchSignal> signals) {
+            ServerAddress server, Supervisor loop, Duration snapshotLimit, BiConsumer<OpenWatch, WatchSignal> signals) {
         this.server = server;
         this.loop = loop;
         this.snapshotLimit = snapshotLimit;
@@ -53,7 +54,7 @@ public final class OpenWatch {
     }
 
     public void connect(RegistryTransport transport, @Nullable String token) {
-        stream = transport.watch(server, token, signal -> loop.execute(() -> receive(signal)));
+        stream = transport.watch(server, token, loop.callback(this::receive));
     }
 
     private void receive(WatchSignal signal) {

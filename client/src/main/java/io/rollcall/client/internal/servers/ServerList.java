@@ -21,7 +21,7 @@ public final class ServerList {
     private final Backoff quarantine;
     private final RandomGenerator random;
     private final Map<ServerAddress, Quarantine> quarantines = new HashMap<>();
-    private List<ServerAddress> preferred;
+    private volatile List<ServerAddress> preferred;
 
     /** {@code untilNanos} is a time of the loop's clock. */
     record Quarantine(int failures, Duration time, long untilNanos) {}
@@ -31,6 +31,11 @@ public final class ServerList {
         this.quarantine = quarantine;
         this.random = random;
         this.preferred = byPreference(servers, zone, random);
+    }
+
+    /** Thread-safe. */
+    List<ServerAddress> all() {
+        return preferred;
     }
 
     public void replace(List<ServerAddress> servers) {

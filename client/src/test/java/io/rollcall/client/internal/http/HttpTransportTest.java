@@ -347,7 +347,7 @@ class HttpTransportTest {
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listening.setSoTimeout((int) PATIENCE.toMillis());
             ClientSettings.Calls calls = settings().build().calls();
-            new HttpTransport(HttpClient.newHttpClient(), loop::execute, loop, calls, length)
+            new HttpTransport(HttpClient::newHttpClient, environment.background(), loop, calls, length, "")
                     .send(at(listening.getLocalPort()), FETCH, answer::complete);
             try (Socket socket = listening.accept()) {
                 OutputStream out = socket.getOutputStream();

@@ -44,6 +44,9 @@ record RemoteAccess(
     /** Asked for a region that it does not know, a Eureka server leaves out its copies of other regions. */
     private static final String OWN_INSTANCES = "?regions=no-region";
 
+    /** For a watch and a poll, and for those of a client that is being replaced. */
+    private static final int REQUEST_THREADS = 4;
+
     /** Throws {@link InvalidConfigException} if a file cannot be used. */
     static RemoteAccess open(Remote remote, ServerReader.Factory nacos) {
         String setting = "remotes: remote " + remote.name() + ": ";
@@ -80,7 +83,8 @@ record RemoteAccess(
      */
     RegistryTransport transport(Environment environment, Loop loop, long maxBytes, Consumer<String> notes) {
         Executor io = environment.threads("remote-" + remote.name() + "-io", 2);
-        HttpClient.Builder http = PeerHttpClient.settings(io).connectTimeout(CALLS.connectTimeout());
+        HttpClient.Builder http =
+                PeerHttpClient.settings(io).connectTimeout(environment.realLimit(CALLS.connectTimeout()));
         trusted.ifPresent(file -> {
             http.sslContext(file.context());
             file.watch(loop, io);
@@ -89,7 +93,9 @@ record RemoteAccess(
             Executor reading = environment.threads("remote-" + remote.name() + "-nacos", 1);
             return new NacosTransport(this, http.build(), reading, environment, maxBytes, notes);
         }
-        return new HttpTransport(http.build(), io, loop, CALLS, maxBytes, OWN_INSTANCES);
+        HttpClient built = http.build();
+        Executor requests = environment.threads("remote-" + remote.name() + "-request", REQUEST_THREADS);
+        return new HttpTransport(() -> built, requests, loop, CALLS, maxBytes, OWN_INSTANCES);
     }
 
     /** Returns the URL of a server, and why its reply has no list. */

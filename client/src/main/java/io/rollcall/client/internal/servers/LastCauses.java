@@ -1,0 +1,65 @@
+package io.rollcall.client.internal.servers;
+
+import io.rollcall.client.RegistryReply;
+import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.RegistryTransport.Answer;
+import io.rollcall.client.ServerAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Why each server failed last, in words, until a request succeeds. Written on the loop, readable from any thread. */
+final class LastCauses {
+    private final Map<ServerAddress, String> causes = new ConcurrentHashMap<>();
+    private boolean registrationFails;
+
+    void note(ServerAddress server, RegistryRequest request, Answer answer) {
+        if (registrationFails && request instanceof RegistryRequest.Renew) {
+            // Renewals go on between the attempts, but callers wait for the registration.
+            return;
+        }
+        boolean succeeded = Replies.isSuccess(answer.reply());
+        if (request instanceof RegistryRequest.Register) {
+            registrationFails = !succeeded;
+        }
+        if (succeeded) {
+            causes.clear();
+        } else {
+            causes.put(server, describe(server, request, answer));
+        }
+    }
+
+    /** Names each server with its cause. */
+    String of(List<ServerAddress> servers) {
+        return servers.stream()
+                .map(server -> "server " + server + ": " + causes.getOrDefault(server, "no answer yet"))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Returns a clause about the server. */
+    static String describe(ServerAddress server, RegistryRequest request, Answer failure) {
+        RegistryReply reply = failure.reply();
+        if (reply instanceof RegistryReply.Unreachable unreachable) {
+            return unreachable.reason();
+        }
+        if (reply instanceof RegistryReply.Unreadable unreadable) {
+            return "its answer cannot be read: " + unreadable.reason();
+        }
+        int status = Replies.refusalStatus(reply);
+        String explanation = failure.explanation().isEmpty() ? "" : " (" + failure.explanation() + ")";
+        return "it answered " + status + explanation + advice(server, request, status);
+    }
+
+    private static String advice(ServerAddress server, RegistryRequest request, int status) {
+        if (status == 401) {
+            return server.authorization() == null
+                    ? "; put a name and secret into its URL"
+                    : "; check the name and secret in its URL";
+        }
+        if (status == 404 && Replies.isAlwaysFound(request)) {
+            return "; check the port and path of its URL, which usually ends with /eureka/";
+        }
+        return status / 100 == 3 ? "; the client follows no redirect, so use the URL of the server itself" : "";
+    }
+}
