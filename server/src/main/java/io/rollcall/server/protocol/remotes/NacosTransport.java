@@ -9,13 +9,13 @@ import io.rollcall.client.model.Applications;
 import io.rollcall.client.wire.LimitedBody;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.http.outgoing.Received;
 import io.rollcall.server.platform.logging.Secrets;
 import io.rollcall.server.protocol.ServerReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -125,10 +125,10 @@ final class NacosTransport implements RegistryTransport {
             throw failure("its answers have more than " + maxBytes + " bytes");
         }
         Duration limit = environment.realLimit(RemoteAccess.CALLS.requestTimeout());
-        CompletableFuture<HttpResponse<byte[]>> exchange =
-                http.sendAsync(request.build(), head -> new LimitedBody(head, maxBytes));
+        CompletableFuture<Received<byte[]>> exchange =
+                Received.from(http, request.build(), head -> new LimitedBody(head, maxBytes));
         try {
-            HttpResponse<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            Received<byte[]> response = exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             bytesRead += response.body().length;
             return new ServerReader.Answer(response.statusCode(), response.body());
         } catch (ExecutionException failed) {

@@ -10,7 +10,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -95,8 +94,8 @@ public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
                                     ? HttpRequest.BodyPublishers.noBody()
                                     : HttpRequest.BodyPublishers.ofByteArray(body));
             headers.forEach(request::header);
-            CompletableFuture<HttpResponse<byte[]>> exchange =
-                    http.sendAsync(request.build(), head -> new LimitedBody(head, maxBytes));
+            CompletableFuture<Received<byte[]>> exchange =
+                    Received.from(http, request.build(), head -> new LimitedBody(head, maxBytes));
             // The time-out of HttpRequest covers only the head of the answer.
             Loop.Timer timer = loop.after(timeout, () -> {
                 // Reported first, because the cancelled exchange would report another cause.
@@ -115,7 +114,7 @@ public record PeerHttpClient(HttpClient http, Executor executor, Loop loop) {
         }
     }
 
-    private static Answer answer(HttpResponse<byte[]> response) {
+    private static Answer answer(Received<byte[]> response) {
         HttpHeaders headers = response.headers();
         String encoding = headers.firstValue("Content-Encoding").orElse("");
         return new Answer(response.statusCode(), headers, new PackedBody(encoding, response.body()));

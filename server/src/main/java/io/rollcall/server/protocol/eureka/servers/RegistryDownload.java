@@ -10,6 +10,7 @@ import io.rollcall.client.wire.LimitedInputStream;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaTransport.RegistryCopy;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
+import io.rollcall.server.platform.http.outgoing.Received;
 import io.rollcall.server.registry.view.Origin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,8 +47,8 @@ record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWi
             HttpRequest.Builder request = HttpRequest.newBuilder(from).timeout(headWithin);
             headers.forEach(request::header);
             AtomicReference<@Nullable InputStream> open = new AtomicReference<>();
-            CompletableFuture<HttpResponse<InputStream>> exchange =
-                    client.http().sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+            CompletableFuture<Received<InputStream>> exchange =
+                    Received.from(client.http(), request.build(), HttpResponse.BodyHandlers.ofInputStream());
             Loop.Timer cutOff = client.loop().after(WITHIN, () -> {
                 exchange.cancel(true);
                 close(open.get());
@@ -83,7 +84,7 @@ record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWi
         }
     }
 
-    private static RegistryCopy read(HttpResponse<InputStream> response) {
+    private static RegistryCopy read(Received<InputStream> response) {
         LimitedInputStream body = new LimitedInputStream(response.body(), MAX_BYTES);
         try (InputStream in = body) {
             if (response.statusCode() != 200) {
