@@ -2,10 +2,9 @@ package io.rollcall.spring;
 
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import io.rollcall.client.loop.ThreadLoop;
+import java.time.Duration;
 import java.util.concurrent.Flow;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
@@ -19,14 +18,15 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Publishes a {@link HeartbeatEvent} when the registry has changed. Spring Cloud Gateway then computes all its routes
  * anew, so all changes within a second share one event.
  */
-final class ChangeEvents implements Flow.Subscriber<RegistryChange>, ApplicationListener<ApplicationContextEvent> {
-    private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+final class ChangeEvents
+        implements Flow.Subscriber<RegistryChange>, ApplicationListener<ApplicationContextEvent>, AutoCloseable {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final RegistryClient client;
     private final ApplicationContext context;
     private final AtomicLong count = new AtomicLong();
     private final AtomicBoolean pending = new AtomicBoolean();
-    private volatile boolean closed;
+    private final ThreadLoop loop = new ThreadLoop("rollcall-events");
 
     ChangeEvents(RegistryClient client, ApplicationContext context) {
         this.client = client;
@@ -41,9 +41,16 @@ final class ChangeEvents implements Flow.Subscriber<RegistryChange>, Application
         }
         if (event instanceof ContextRefreshedEvent) {
             client.changes().subscribe(this);
+            loop.every(INTERVAL, this::publish);
         } else if (event instanceof ContextClosedEvent) {
-            closed = true;
+            close();
         }
+    }
+
+    /** A context that fails to start closes its beans without an event. */
+    @Override
+    public void close() {
+        loop.close();
     }
 
     @Override
@@ -53,14 +60,11 @@ final class ChangeEvents implements Flow.Subscriber<RegistryChange>, Application
 
     @Override
     public void onNext(RegistryChange change) {
-        if (pending.compareAndSet(false, true)) {
-            LATER.execute(this::publish);
-        }
+        pending.set(true);
     }
 
     private void publish() {
-        pending.set(false);
-        if (!closed) {
+        if (pending.getAndSet(false)) {
             context.publishEvent(new HeartbeatEvent(this, count.incrementAndGet()));
         }
     }

@@ -1,11 +1,10 @@
 package io.rollcall.spring;
 
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.spring.monitoring.HealthChecks;
 import io.rollcall.spring.settings.CurrentSettings;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
@@ -19,7 +18,7 @@ import org.springframework.context.event.EventListener;
  * repeatedly.
  */
 class RegistrationLifecycle implements SmartLifecycle {
-    private static final Logger log = LoggerFactory.getLogger(RegistrationLifecycle.class);
+    private static final SafeLog log = SafeLog.of(RegistrationLifecycle.class);
 
     final RollcallServiceRegistry registry;
     final OwnRegistration registration;

@@ -60,10 +60,10 @@ public class RollcallClientAutoConfiguration {
             }
         } catch (RegistryUnavailableException late) {
             log.warn(
-                    "no registry answered within {} ms, so no service is known yet; check {}.servers: {}",
+                    "no registry answered within {} ms, so no service is known yet; check {}.servers ({})",
                     limit.toMillis(),
                     RollcallProperties.PREFIX,
-                    settings.servers());
+                    late.getMessage());
         }
         return client;
     }

@@ -1,5 +1,6 @@
 package io.rollcall.spring;
 
+import io.rollcall.client.ServerAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -221,6 +222,7 @@ public record RollcallProperties(
 
     private static List<String> withoutSecrets(List<String> urls) {
         return urls.stream()
+                .flatMap(list -> ServerAddress.split(list).stream())
                 .map(url -> url.replaceFirst("(?s)(\\w+://)?.*@", "$1"))
                 .toList();
     }

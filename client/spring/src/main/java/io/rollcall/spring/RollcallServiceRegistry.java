@@ -3,6 +3,8 @@ package io.rollcall.spring;
 import io.rollcall.client.Drained;
 import io.rollcall.client.Freshness;
 import io.rollcall.client.RegistryClient;
+import io.rollcall.client.log.SafeLog;
+import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
@@ -14,20 +16,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
  * Registers and removes the instance of this application. No public method waits for a server: what failed is repeated.
  * Thread-safe.
  */
-public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistration> {
-    private static final Logger log = LoggerFactory.getLogger(RollcallServiceRegistry.class);
+public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistration>, DisposableBean {
+    private static final SafeLog log = SafeLog.of(RollcallServiceRegistry.class);
 
     /** Metadata of an instance that this starter has taken out of service, and not an operator. */
     private static final String DRAIN_MARK = "rollcall.stopping";
@@ -42,6 +42,8 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     private static final Duration OVERRIDE_RETRY = Duration.ofSeconds(2);
 
     private final RegistryClient client;
+    /** The timers of CompletableFuture use the common pool, which the application may occupy. */
+    private final ThreadLoop timers = new ThreadLoop("rollcall-registration");
     /** Calls about the current registration. Held until it is known what the last run has left in the registry. */
     private HeldCalls calls = new HeldCalls();
 
@@ -124,9 +126,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
     /** Waits until a server has answered the registration, unless none has answered the look-ups. */
     void awaitAccepted(Duration limit) {
         if (!client.freshness().stale()) {
-            accepted.copy()
-                    .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+            atMost(limit, accepted).join();
         }
     }
 
@@ -220,20 +220,18 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
             told = drain(stop, keepEntry);
         }
         return told.exceptionally(failure -> null)
-                .thenCompose(nothing -> (keepEntry ? client.stopRenewingAsync() : client.deregisterAsync())
-                        .toCompletableFuture()
-                        .completeOnTimeout(null, DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                .thenCompose(nothing ->
+                        atMost(DEREGISTER_TIMEOUT, keepEntry ? client.stopRenewingAsync() : client.deregisterAsync()))
                 .exceptionally(failure -> null);
     }
 
     /** The mark goes first: without it, the drain of a process that is killed now would never end. */
     private CompletionStage<?> drain(RollcallProperties.Stop stop, boolean keepEntry) {
         Duration limit = stop.drainTimeout().plus(stop.waitForPollers()).plusSeconds(1);
-        return client.changeMetadataAsync(keepEntry ? Map.of() : Map.of(DRAIN_MARK, "true"))
+        CompletionStage<?> told = client.changeMetadataAsync(keepEntry ? Map.of() : Map.of(DRAIN_MARK, "true"))
                 .thenCompose(marked -> client.drainAsync(stop.drainTimeout()))
-                .toCompletableFuture()
-                .thenCompose(drained -> after(untilPolled(drained, stop.waitForPollers())))
-                .completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS);
+                .thenCompose(drained -> after(untilPolled(drained, stop.waitForPollers())));
+        return atMost(limit, told);
     }
 
     /** Returns how long clients that poll may still call this instance, but at most the limit. */
@@ -245,9 +243,19 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
         return wait.compareTo(limit) < 0 ? wait : limit;
     }
 
-    private static CompletableFuture<Void> after(Duration delay) {
-        return CompletableFuture.runAsync(
-                () -> {}, CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));
+    private CompletableFuture<Void> after(Duration delay) {
+        CompletableFuture<Void> due = new CompletableFuture<>();
+        timers.after(delay, () -> due.complete(null));
+        return due;
+    }
+
+    private CompletableFuture<?> atMost(Duration limit, CompletionStage<?> outcome) {
+        return CompletableFuture.anyOf(outcome.toCompletableFuture(), after(limit));
+    }
+
+    @Override
+    public void destroy() {
+        timers.close();
     }
 
     /** Does nothing: the client is closed with the application. */

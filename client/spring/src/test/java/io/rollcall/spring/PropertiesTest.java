@@ -86,6 +86,17 @@ class PropertiesTest {
     }
 
     @Test
+    void one_entry_of_the_servers_may_be_a_list_with_commas() {
+        environment.setProperty(
+                "spring.cloud.rollcall.servers[0]", "http://name:secret@a:8761, http://name:secret@b:8761");
+
+        assertThat(Connection.settings(properties()).build().servers())
+                .extracting(Object::toString)
+                .containsExactly("http://a:8761/", "http://b:8761/");
+        assertThat(properties().withoutSecrets().servers()).containsExactly("http://a:8761", "http://b:8761");
+    }
+
+    @Test
     void own_properties_win() {
         environment
                 .withProperty("eureka.client.service-url.defaultZone", "http://a:8761/eureka/")

@@ -1,20 +1,17 @@
 package io.rollcall.spring.monitoring;
 
+import io.rollcall.client.log.SafeLog;
+import io.rollcall.client.loop.ThreadLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -22,22 +19,28 @@ import org.springframework.util.ClassUtils;
  * accepts traffic, because the readiness is a part of the health.
  */
 public final class HealthChecks implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+    private static final SafeLog log = SafeLog.of(HealthChecks.class);
 
     /** Those of Spring Boot 3 and 4. They have no common type, so the call uses reflection. */
     private static final List<String> ENDPOINTS = List.of(
             "org.springframework.boot.actuate.health.HealthEndpoint",
             "org.springframework.boot.health.actuate.endpoint.HealthEndpoint");
 
-    private static final Duration UNTIL_READY = Duration.ofMillis(100);
+    /** How soon a check follows the readiness, or the end of an interval. */
+    private static final Duration TICK = Duration.ofMillis(100);
 
     private final Object endpoint;
     private final ApplicationAvailability availability;
     private final Duration interval;
     private final Consumer<Boolean> results;
-    private final ScheduledExecutorService thread;
-    /** Confined to the thread. */
+    private final ThreadLoop loop = new ThreadLoop("rollcall-health");
+
+    // Confined to the loop.
     private String last = "UP";
+    private long dueNanos = loop.nanos();
+
+    private volatile @Nullable Thread checking;
+    private boolean closed;
 
     private HealthChecks(
             Object endpoint, ApplicationAvailability availability, Duration interval, Consumer<Boolean> results) {
@@ -45,9 +48,6 @@ public final class HealthChecks implements AutoCloseable {
         this.availability = availability;
         this.interval = interval;
         this.results = results;
-        CustomizableThreadFactory threads = new CustomizableThreadFactory("rollcall-health-");
-        threads.setDaemon(true);
-        this.thread = Executors.newSingleThreadScheduledExecutor(threads);
     }
 
     /**
@@ -66,21 +66,20 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     public void start() {
-        thread.execute(this::check);
+        loop.every(TICK, this::checkIfDue);
     }
 
-    private void check() {
-        Duration next = UNTIL_READY;
-        if (isReady()) {
-            String health = health();
-            // The readiness may have changed during the check.
-            if (isReady()) {
-                report(health);
-                next = interval;
-            }
+    private void checkIfDue() {
+        if (loop.nanos() - dueNanos < 0 || !isReady()) {
+            return;
         }
-        // Throws after close(), which ends the checks.
-        var unused = thread.schedule(this::check, next.toMillis(), TimeUnit.MILLISECONDS);
+        checking = Thread.currentThread();
+        String health = health();
+        // The readiness may have changed during the check.
+        if (isReady()) {
+            dueNanos = loop.nanos() + interval.toNanos();
+            report(health);
+        }
     }
 
     private boolean isReady() {
@@ -100,7 +99,7 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     private synchronized void report(String health) {
-        if (thread.isShutdown()) {
+        if (closed) {
             return;
         }
         if (!health.equals(last)) {
@@ -112,6 +111,9 @@ public final class HealthChecks implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        thread.shutdownNow();
+        closed = true;
+        loop.close();
+        // A health indicator may be waiting for a database.
+        Optional.ofNullable(checking).ifPresent(Thread::interrupt);
     }
 }

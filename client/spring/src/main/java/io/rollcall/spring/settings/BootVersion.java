@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringBootVersion;
 
-/** Refuses a Spring Boot before 3.3. Its Jackson or SLF4J lacks methods that the client calls, so nothing registers. */
+/** Refuses a Spring Boot before 3.3. Its jackson-core is too old for the client. */
 public final class BootVersion {
     private static final Pattern TOO_OLD = Pattern.compile("([12]|3\\.[012])\\..*");
 

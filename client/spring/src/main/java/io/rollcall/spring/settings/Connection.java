@@ -49,7 +49,10 @@ public final class Connection {
     }
 
     private static List<String> given(List<String> urls) {
-        return urls.stream().filter(url -> !url.isBlank()).toList();
+        return urls.stream()
+                .filter(url -> !url.isBlank())
+                .flatMap(list -> ServerAddress.split(list).stream())
+                .toList();
     }
 
     private static URI base(String url) {

@@ -2,21 +2,20 @@ package io.rollcall.spring.settings;
 
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.log.SafeLog;
 import io.rollcall.spring.RollcallProperties;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
 /** Reads the properties again after a refresh, and gives new servers to the client. The registration follows later. */
 public final class SettingsRefresh {
-    private static final Logger log = LoggerFactory.getLogger(SettingsRefresh.class);
+    private static final SafeLog log = SafeLog.of(SettingsRefresh.class);
 
     private static final Map<String, Function<RollcallProperties, @Nullable Object>> FIXED_AT_START = Map.ofEntries(
             Map.entry("enabled", RollcallProperties::enabled),
