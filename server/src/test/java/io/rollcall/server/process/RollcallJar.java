@@ -32,13 +32,18 @@ public enum RollcallJar {
         if (this == CURRENT && System.getProperty("rollcall.jar") == null) {
             return List.of("-cp", System.getProperty("java.class.path"), "io.rollcall.server.Main");
         }
-        Path jar = this == CURRENT
+        Path jar = file();
+        List<String> program = List.of("-jar", jar.toString());
+        return StartArchive.speedUp(program, jar, RollcallJar::exercise);
+    }
+
+    /** Skips the test if the jar is missing. */
+    public Path file() {
+        return this == CURRENT
                 ? Needs.file(Path.of(System.getProperty("rollcall.jar")), "mvn -DskipTests package")
                 : Needs.file(
                         Path.of(System.getProperty("releases", "../target/releases"), "rollcall-" + commit + ".jar"),
                         ".ci/build-releases");
-        List<String> program = List.of("-jar", jar.toString());
-        return StartArchive.speedUp(program, jar, RollcallJar::exercise);
     }
 
     /** Starts this version through the command {@code launcher}, which executes the rest of its arguments. */
