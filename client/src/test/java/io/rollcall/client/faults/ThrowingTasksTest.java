@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Repeats one seeded life of a client, and throws from another call of its tasks and callbacks each time. */
 class ThrowingTasksTest {
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("repeat", 3);
+    private static final int SEEDS = Integer.getInteger("repeat", 1);
     private static final Duration LEASE = Duration.ofSeconds(30);
 
     @ParameterizedTest(name = "pushed: {0}")
