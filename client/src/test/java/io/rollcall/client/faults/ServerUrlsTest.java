@@ -7,6 +7,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.status;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathMatching;
 import static io.rollcall.client.ClientFixtures.full;
 import static io.rollcall.client.ClientFixtures.json;
 import static io.rollcall.testkit.Eventually.PATIENCE;
@@ -70,6 +71,16 @@ class ServerUrlsTest {
             assertThat(client.choose("ORDERS")).isPresent();
         }
         server.verify(deleteRequestedFor(urlEqualTo(api + "/apps/SHOP/shop-1")));
+    }
+
+    @Test
+    void the_404_of_the_wrong_path_does_not_count_as_a_cancellation() {
+        server.stubFor(any(urlPathMatching("/(a|b)/eureka/.*")).willReturn(status(403)));
+
+        start(url() + "/a," + url() + "/b").close();
+
+        server.verify(deleteRequestedFor(urlEqualTo("/a/eureka/apps/SHOP/shop-1")));
+        server.verify(deleteRequestedFor(urlEqualTo("/b/eureka/apps/SHOP/shop-1")));
     }
 
     @Test

@@ -32,11 +32,11 @@ final class EurekaPaths {
         if (!mayBeWrongPath(second.reply())) {
             return second;
         }
-        if (Replies.isAlwaysFound(request)) {
-            return isNotFound(second) ? first : second;
+        if (request instanceof RegistryRequest.Renew || request instanceof RegistryRequest.FetchDelta) {
+            // After 404, the client registers or reads the full list, and that request finds the path.
+            return isNotFound(first) ? first : second;
         }
-        // After 404, the client registers or reads the full list, and that request finds the path.
-        return isNotFound(first) ? first : second;
+        return isNotFound(second) ? first : second;
     }
 
     private Answer sendAndLearn(URI given, URI base, RegistryRequest request, Function<URI, Answer> sendBelow) {
