@@ -15,6 +15,7 @@ import io.rollcall.testkit.LongRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,20 +123,25 @@ class PersistentDiskIT {
             Eventually.asserted(() -> {
                 assertThat(c.raft().path("why").asText())
                         .contains("cannot write to the data directory", "Read-only file system");
-                assertThat(c.status("GET", "/eureka/apps", "")).isEqualTo(200);
+                c.getJson("/eureka/apps").expectProblem(503, "lacks its persistent entries");
             });
             HttpAnswer refused = new LedgerEntry("more", 1).put(c).expect(503);
             assertThat(refused.detail()).contains("cannot write to the data directory", "Read-only file system");
-            assertThat(LedgerEntry.shown(c)).as("the entries can be read").isEqualTo(before);
-            FleetInstance.assertServedAt(c);
             new LedgerEntry("more", 2).awaitPut(a);
             // The node is not ready: the other nodes have entries that it lacks.
             HttpAnswer ready = c.trySend("GET", "/health/ready", "", ShowsInstances.PATIENCE)
                     .expect(503);
             assertThat(ready.detail()).contains("cannot write to the data directory", "Read-only file system");
 
+            // Without a better peer, the member answers with what its directory has.
+            List<RollcallProcess> peers = List.of(a, cluster.b);
+            peers.forEach(RollcallProcess::kill);
+            Eventually.asserted(() -> assertThat(LedgerEntry.shown(c)).isEqualTo(before));
+            FleetInstance.assertServedAt(c);
+            peers.forEach(RollcallProcess::start);
+
             disk.remount("rw");
-            c.awaitReady();
+            cluster.nodes.forEach(RollcallProcess::awaitReady);
             new LedgerEntry("more", 3).awaitPut(c);
             assertThat(LedgerEntry.awaitEqual(cluster.nodes))
                     .containsAllEntriesOf(before)
