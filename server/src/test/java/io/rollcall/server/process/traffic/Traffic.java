@@ -113,11 +113,15 @@ public final class Traffic implements AutoCloseable {
         return traffic;
     }
 
-    /** Like {@link #of}, with visitors at each server that register, read, renew and cancel. */
+    /** Like {@link #of}, with visitors at each server. */
     public static Traffic steady(int count, List<? extends ShowsInstances> servers) {
-        Traffic traffic = of(count, STEADY_LEASE, servers);
-        servers.forEach(server -> traffic.tasks.pausing(BETWEEN_VISITS, () -> traffic.visit(server)));
-        return traffic;
+        return of(count, STEADY_LEASE, servers).withVisitors(servers);
+    }
+
+    /** Adds visitors that register, read, renew and cancel. */
+    public Traffic withVisitors(List<? extends ShowsInstances> servers) {
+        servers.forEach(server -> tasks.pausing(BETWEEN_VISITS, () -> visit(server)));
+        return this;
     }
 
     /** Returns instances whose ids no other test uses. */

@@ -14,6 +14,7 @@ import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -51,7 +52,9 @@ class PersistentMembersIT {
                         .persistent()
                         .with("raft.snapshot-entries=100")
                         .start();
-                Traffic traffic = Traffic.steady(CLIENTS, cluster.nodes)) {
+                // A removed member refuses lists, so c gets only registrations and renewals.
+                Traffic traffic = Traffic.of(CLIENTS, Duration.ofSeconds(20), cluster.nodes)
+                        .withVisitors(cluster.without(cluster.c))) {
             RollcallProcess a = cluster.a;
             RollcallProcess b = cluster.b;
             RollcallProcess c = cluster.c;
