@@ -133,7 +133,7 @@ class PersistentDiskIT {
                     .expect(503);
             assertThat(ready.detail()).contains("cannot write to the data directory", "Read-only file system");
 
-            // Without a better peer, the member answers with what its directory has.
+            // While its peers are down, the member lists the entries of its own directory.
             List<RollcallProcess> peers = List.of(a, cluster.b);
             peers.forEach(RollcallProcess::kill);
             Eventually.asserted(() -> assertThat(LedgerEntry.shown(c)).isEqualTo(before));
