@@ -70,7 +70,7 @@ public final class Registry {
      * @throws InvalidInstanceException if the change is malformed; the message is for the caller
      */
     public Outcome apply(Change change, Caller caller) {
-        Outcome refusal = permissions.refusal(caller, change, this::get);
+        Outcome refusal = permissions.refusal(caller, change, this::registered);
         if (refusal == null && !Namespace.PUBLIC.contains(change.key())) {
             refusal = refusalOfCluster(change);
         }
@@ -152,7 +152,7 @@ public final class Registry {
         // Only entries have versions, so such a request can concern an entry that this node has not received yet.
         boolean wantsEntry = change.precondition() instanceof Precondition.Entry;
         if (asked == Mode.PERSISTENT
-                || (asked == null && wantsEntry && (entries.isPersistent(key) || get(key) == null))) {
+                || (asked == null && wantsEntry && (entries.isPersistent(key) || registered(key) == null))) {
             return persistent.apply(change, caller);
         }
         return entries.isPersistent(key) && !wantsEntry
@@ -196,10 +196,10 @@ public final class Registry {
         return rules.mode(register.mode(), register.incoming().instance());
     }
 
-    /** An instance as readers see it, with the operator's values. */
-    public @Nullable LiveInstance shown(InstanceKey key) {
-        LiveInstance held = get(key);
-        return held == null || held.lease().isPermanent() ? held : replica.withValues(held);
+    /** The {@link #registered} instance with the operator's values, also if a fallback hides it. For operators. */
+    public @Nullable LiveInstance own(InstanceKey key) {
+        LiveInstance held = registered(key);
+        return held == null || held.kind().isPersistent() ? held : replica.withValues(held);
     }
 
     /** The operator's values of an ephemeral instance. A persistent entry has such values in its own metadata. */
@@ -207,15 +207,10 @@ public final class Registry {
         return entries.isPersistent(key) ? List.of() : replica.values(key);
     }
 
-    /** An instance as it has registered. */
-    public @Nullable LiveInstance get(InstanceKey key) {
+    /** An instance of this cluster without the operator's values, also a remembered one. For writes and Eureka peers. */
+    public @Nullable LiveInstance registered(InstanceKey key) {
         LiveInstance entry = entries.get(key);
         return entry != null ? entry : replica.shown(key);
-    }
-
-    /** Whether this node lists an instance only because it did so before its restart. */
-    public boolean isRemembered(InstanceKey key) {
-        return replica.lastList().remembered(key) != null && !entries.isPersistent(key);
     }
 
     /** The persistent entry of a key, as this node has applied it. */

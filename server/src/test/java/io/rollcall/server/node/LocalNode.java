@@ -297,7 +297,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     }
 
     public @Nullable LiveInstance find(String app, String id) {
-        return registry.get(new InstanceKey(app, id));
+        return registry.registered(new InstanceKey(app, id));
     }
 
     public boolean isReadyAndLinked() {
@@ -427,7 +427,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
 
     /** Returns an instance that the node must have. */
     public LiveInstance held(InstanceKey key) {
-        return Objects.requireNonNull(registry.get(key), key::toString);
+        return Objects.requireNonNull(registry.registered(key), key::toString);
     }
 
     /** Registers ten instances that stop renewing at the same time, so that self-preservation holds them. */

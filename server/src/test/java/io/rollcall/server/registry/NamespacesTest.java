@@ -103,8 +103,8 @@ class NamespacesTest {
 
         assertThat(node.plainRenewals()).isEqualTo(2);
         assertThat(node.plainCancels()).isOne();
-        assertThat(node.registry.get(inPublic)).isNotNull();
-        assertThat(node.registry.get(DEV.key("ORDERS", "o-1"))).isNull();
+        assertThat(node.registry.registered(inPublic)).isNotNull();
+        assertThat(node.registry.registered(DEV.key("ORDERS", "o-1"))).isNull();
     }
 
     @Test
@@ -162,7 +162,7 @@ class NamespacesTest {
 
         node.pass(Duration.ofSeconds(100));
 
-        assertThat(node.registry.get(dead)).isNull();
+        assertThat(node.registry.registered(dead)).isNull();
         assertThat(node.json("/api/v1/protection").path("active").asBoolean()).isFalse();
         assertThat(node.json("/ns/dev/api/v1/protection").findValuesAsText("app"))
                 .hasSize(10)

@@ -192,7 +192,7 @@ class PermissionsTest {
             Outcome outdated =
                     node.registry.apply(new Change.Cancel(key, Mode.EPHEMERAL, new Precondition.Registered(1)), caller);
             assertThat(outdated.isSuccess()).isFalse();
-            assertThat(node.registry.get(key)).isNotNull();
+            assertThat(node.registry.registered(key)).isNotNull();
 
             Outcome current =
                     node.registry.apply(new Change.Cancel(key, Mode.EPHEMERAL, new Precondition.Registered(2)), caller);

@@ -30,7 +30,7 @@ public record InstancePublisher(
             setOwned(lease, false);
         }
         expiry.endRetention(key);
-        LiveInstance now = instance(key, record.requireEncoded(), lease, action);
+        LiveInstance now = instance(key, InstanceKind.EPHEMERAL, record.requireEncoded(), lease, action);
         NodeId home = record.version().home();
         if (!state.table().isHome(record) && !visibility.scheduleHiding(home, lease)) {
             visibility.hide(now, home);
@@ -50,13 +50,15 @@ public record InstancePublisher(
 
     /** Lists an instance that has no record. */
     public void remember(InstanceKey key, EncodedInstance encoded, Lease lease, ActionType action) {
-        state.live().remember(instance(key, encoded, lease, action));
+        state.live().remember(instance(key, InstanceKind.REMEMBERED, encoded, lease, action));
     }
 
-    private LiveInstance instance(InstanceKey key, EncodedInstance encoded, Lease lease, ActionType action) {
+    private LiveInstance instance(
+            InstanceKey key, InstanceKind kind, EncodedInstance encoded, Lease lease, ActionType action) {
         InstanceStatus override = state.table().overrideStatus(key);
         return new LiveInstance(
                 key,
+                kind,
                 encoded,
                 StatusRules.inForce(encoded.status(), override),
                 override == null ? InstanceStatus.UNKNOWN : override,
@@ -89,7 +91,7 @@ public record InstancePublisher(
     public void valuesChanged(InstanceKey key) {
         LiveInstance listed = state.live().listed(key);
         if (listed != null) {
-            state.live().list(instance(key, listed.encoded(), listed.lease(), ActionType.MODIFIED));
+            state.live().list(instance(key, listed.kind(), listed.encoded(), listed.lease(), ActionType.MODIFIED));
         }
         LiveInstance remembered = state.live().remembered(key);
         if (remembered != null) {

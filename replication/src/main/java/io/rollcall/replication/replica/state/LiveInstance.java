@@ -18,6 +18,7 @@ import io.rollcall.replication.lease.Lease;
  */
 public record LiveInstance(
         InstanceKey key,
+        InstanceKind kind,
         EncodedInstance encoded,
         InstanceStatus status,
         InstanceStatus overriddenStatus,
@@ -27,7 +28,11 @@ public record LiveInstance(
 
     /** Returns this instance as the list of changes shows it after its removal. */
     public LiveInstance deleted(long nowMillis) {
-        return new LiveInstance(key, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED);
+        return new LiveInstance(key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED);
+    }
+
+    public LiveInstance withEncoded(EncodedInstance other) {
+        return new LiveInstance(key, kind, other, status, overriddenStatus, lease, lastUpdatedMillis, action);
     }
 
     /** Whether the two differ at most in the time and type of their last change, and in their lease. */

@@ -57,6 +57,7 @@ public final class ShownInstances implements ChangeListener {
                 StatusRules.inForce(instance.status(), override == InstanceStatus.UNKNOWN ? null : override);
         return new LiveInstance(
                 stated.key(),
+                stated.kind(),
                 EncodedInstance.of(instance),
                 status == InstanceStatus.UP && Overlay.isHiddenByWeight(instance.metadata())
                         ? InstanceStatus.OUT_OF_SERVICE

@@ -58,6 +58,7 @@ class PermanentLeaseTest {
         EncodedInstance stated = EncodedInstance.of(up("a"));
         LiveInstance shown = new LiveInstance(
                 key("a"),
+                InstanceKind.PERSISTENT,
                 stated,
                 StatusRules.inForce(stated.status(), InstanceStatus.DOWN),
                 InstanceStatus.DOWN,

@@ -35,7 +35,7 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response get(@Context InstanceRequest asked, @HeaderParam("Accept") @Nullable String accept) {
         LiveInstance listed = reader.fromElsewhere(asked.key());
-        return Negotiation.instance(200, reader, listed == null ? registry.shown(asked.key()) : listed, accept);
+        return Negotiation.instance(200, reader, listed == null ? registry.own(asked.key()) : listed, accept);
     }
 
     @PUT

@@ -24,12 +24,12 @@ record FastCancels(Registry registry) implements FastPath {
             return null;
         }
         InstanceKey key = PlainHead.instance(request);
-        LiveInstance held = key == null ? null : registry.get(key);
+        LiveInstance held = key == null ? null : registry.registered(key);
         if (held == null) {
             return null;
         }
         Caller caller = HttpCallers.client(request);
-        if (held.lease().isPermanent()) {
+        if (held.kind().isPersistent()) {
             return new Reply.Later(() -> registry.apply(new Change.Cancel(held.key()), caller)
                     .settled()
                     .thenApply(outcome -> EurekaAnswers.reply(outcome, EurekaAnswers.OK)));

@@ -71,7 +71,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
         String comma = "";
         for (Result result : results) {
             json.add(comma).add("{\"statusCode\":").add(result.status);
-            LiveInstance newer = result.newer == null ? null : registry.get(result.newer);
+            LiveInstance newer = result.newer == null ? null : registry.registered(result.newer);
             if (newer != null) {
                 json.add(",\"responseEntity\":").add(reader.entity(newer));
             }
@@ -94,7 +94,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
                             ? Result.OK
                             : result(registry.apply(new Change.Cancel(item.key()), peer));
                 case STATUS_UPDATE ->
-                    registry.get(item.key()) == null
+                    registry.registered(item.key()) == null
                             ? Result.NOT_FOUND
                             : result(registry.apply(
                                     new Change.SetStatus(item.key(), item.requiredStatus(), item.checkedDirty()),

@@ -7,12 +7,12 @@ import io.rollcall.client.model.Port;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
-import io.rollcall.server.registry.view.Endpoint;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class InstanceReport {
         Instance instance = shown.encoded().instance();
         Lease lease = shown.lease();
         var leases = registry.leases();
-        boolean persistent = Endpoint.isPersistent(shown, instance);
+        boolean persistent = shown.kind().isPersistent();
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         return new ListedInstance(
                 shown.key().id(),
@@ -60,8 +60,8 @@ public final class InstanceReport {
                 number(instance.securePort()),
                 persistent ? "persistent" : "ephemeral",
                 Instant.ofEpochMilli(lease.registeredAtMillis()).toString(),
-                lease.isPermanent() ? null : leases.sinceRenewal(lease).toSeconds(),
-                lease.isPermanent() ? null : leases.remaining(lease).toSeconds(),
+                shown.kind().expires() ? leases.sinceRenewal(lease).toSeconds() : null,
+                shown.kind().expires() ? leases.remaining(lease).toSeconds() : null,
                 leases.otherHome(lease).map(NodeId::name).orElse(null),
                 health == null ? null : health.name(),
                 persistent
@@ -71,7 +71,7 @@ public final class InstanceReport {
                                 .orElse(null)
                         : null,
                 Collections.binarySearch(held, shown.key()) >= 0,
-                registry.isRemembered(shown.key()),
+                shown.kind() == InstanceKind.REMEMBERED,
                 leases.isRenewedOnlyByEurekaPeers(lease),
                 instance.metadata(),
                 registry.values(shown.key()).stream()

@@ -15,7 +15,6 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
-import io.rollcall.server.registry.view.Endpoint;
 import io.rollcall.server.registry.view.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
     /** Shows an instance with its version as ETag, or answers 304, or 404 also for an instance in another mode. */
     Response response(InstanceKey key, @Nullable Mode wanted, @Nullable String ifNoneMatch) {
         PersistentEntry entry = registry.entry(key);
-        LiveInstance held = wanted == null ? find(key) : registry.shown(key);
+        LiveInstance held = wanted == null ? find(key) : registry.own(key);
         Mode mode = entry != null ? Mode.PERSISTENT : Mode.EPHEMERAL;
         if (held == null || (wanted != null && wanted != mode)) {
             String what = wanted == null
@@ -48,21 +47,18 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
 
     /** The namespace's own instance, also if a fallback hides it, or else the one that it lists from elsewhere. */
     public @Nullable LiveInstance find(InstanceKey key) {
-        LiveInstance own = registry.shown(key);
+        LiveInstance own = registry.own(key);
         return own != null ? own : reader.fromElsewhere(key);
     }
 
     public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {
         InstanceStatus health = registry.health(held.key());
-        // The lease comes first, so that an ordinary instance is not parsed.
-        boolean isPersistent = held.lease().isPermanent()
-                && Endpoint.isPersistent(held, held.encoded().instance());
         return new InstanceDocument(
-                entry == null && !isPersistent ? "ephemeral" : "persistent",
+                entry == null && !held.kind().isPersistent() ? "ephemeral" : "persistent",
                 entry == null ? null : entry.version(),
                 held.status().name(),
                 InstanceReport.override(held),
-                Objects.requireNonNullElse(registry.get(held.key()), held)
+                Objects.requireNonNullElse(registry.registered(held.key()), held)
                         .encoded()
                         .status()
                         .name(),

@@ -57,7 +57,7 @@ public record NativeInstanceResource(
             @HeaderParam("If-None-Match") @Nullable String ifNoneMatch) {
         InstanceKey key = asked.key();
         Mode mode = Parameters.mode(ephemeral);
-        if (!state.mayBeRead() && registry.get(key) == null) {
+        if (!state.mayBeRead() && registry.registered(key) == null) {
             throw new ProblemException(Problem.notReady(state.whyNotReadable()));
         }
         if (!Parameters.flag("consistent", consistent).orElse(false)) {

@@ -93,11 +93,11 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
     /** Borrowed instances belong to another namespace, so they are left out. */
     private List<LiveInstance> candidates(Namespace namespace, String app, @Nullable String id) {
         if (id != null) {
-            LiveInstance named = registry.shown(namespace.key(app, id));
+            LiveInstance named = registry.own(namespace.key(app, id));
             return named == null ? List.of() : List.of(named);
         }
         return reader.own().instances(namespace.stored(app)).stream()
-                .map(each -> registry.shown(each.key()))
+                .map(each -> registry.own(each.key()))
                 .filter(Objects::nonNull)
                 .toList();
     }

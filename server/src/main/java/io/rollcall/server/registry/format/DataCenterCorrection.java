@@ -46,14 +46,7 @@ public final class DataCenterCorrection {
     /** Returns the same instance if its record is correct. */
     public static LiveInstance of(LiveInstance shown) {
         return isMixed(shown.encoded().members())
-                ? new LiveInstance(
-                        shown.key(),
-                        EncodedInstance.of(shown.encoded().instance()),
-                        shown.status(),
-                        shown.overriddenStatus(),
-                        shown.lease(),
-                        shown.lastUpdatedMillis(),
-                        shown.action())
+                ? shown.withEncoded(EncodedInstance.of(shown.encoded().instance()))
                 : shown;
     }
 }

@@ -7,6 +7,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ record ShownEntry(PersistentEntry entry, LiveInstance instance) {
                 entry,
                 new LiveInstance(
                         entry.key(),
+                        InstanceKind.PERSISTENT,
                         shownData(entry),
                         Objects.requireNonNullElse(entry.override(), checked),
                         Objects.requireNonNullElse(entry.override(), InstanceStatus.UNKNOWN),

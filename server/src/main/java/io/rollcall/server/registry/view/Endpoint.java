@@ -54,17 +54,7 @@ public final class Endpoint {
     public static Endpoint of(LiveInstance shown) {
         Instance instance = shown.encoded().instance();
         boolean isLarge = bytes(instance.metadata()) > MAX_KEPT_BYTES;
-        return new Endpoint(instance, shown.status(), !isPersistent(shown, instance), isLarge ? shown.encoded() : null);
-    }
-
-    /**
-     * Whether readers see an instance as a persistent entry. No copy of a remote has a lease, so its metadata decides.
-     *
-     * @param parsed the statement of {@code shown}
-     */
-    public static boolean isPersistent(LiveInstance shown, Instance parsed) {
-        return shown.lease().isPermanent()
-                && (!Origin.isMarked(parsed) || "false".equals(parsed.metadata().get(MODE_MARK)));
+        return new Endpoint(instance, shown.status(), !shown.kind().isPersistent(), isLarge ? shown.encoded() : null);
     }
 
     /** An instance that is not in the registry. */

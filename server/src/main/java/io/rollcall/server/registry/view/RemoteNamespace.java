@@ -6,6 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,6 +48,9 @@ public final class RemoteNamespace {
     public void put(RegisteredInstance listed) {
         InstanceKey key = stored(listed.key().requireAddressable());
         var encoded = Origin.marked(listed.instance().withKey(key));
+        InstanceKind kind = "false".equals(listed.instance().metadata().get(Endpoint.MODE_MARK))
+                ? InstanceKind.PERSISTENT_COPY
+                : InstanceKind.EPHEMERAL_COPY;
         Registration theirs = listed.registration();
         publisher.locked(() -> {
             LiveInstance before = copies.get(key);
@@ -57,6 +61,7 @@ public final class RemoteNamespace {
             }
             LiveInstance copy = new LiveInstance(
                     key,
+                    kind,
                     encoded,
                     encoded.status(),
                     theirs.overriddenStatus(),

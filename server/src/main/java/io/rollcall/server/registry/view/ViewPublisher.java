@@ -217,14 +217,7 @@ public final class ViewPublisher implements ChangeListener {
     }
 
     private void lend(Namespace namespace, LiveInstance own) {
-        LiveInstance lent = new LiveInstance(
-                own.key(),
-                Origin.marked(own.encoded().instance()),
-                own.status(),
-                own.overriddenStatus(),
-                own.lease(),
-                own.lastUpdatedMillis(),
-                own.action());
+        LiveInstance lent = own.withEncoded(Origin.marked(own.encoded().instance()));
         NamespaceView view = marked.computeIfAbsent(namespace, any -> new NamespaceView(budget, nanos, null));
         pending -= view.pending();
         view.add(lent);

@@ -52,7 +52,7 @@ class LateRepliesTest {
                 other.ask(HttpConnection.get("/api/v1/version")).expect(200);
             }
             assertThat(waiting.hasInput()).isFalse();
-            assertThat(node.registry.get(new InstanceKey("DB", "db-1"))).isNull();
+            assertThat(node.registry.registered(new InstanceKey("DB", "db-1"))).isNull();
 
             committed.complete(null);
 
@@ -61,7 +61,7 @@ class LateRepliesTest {
             waiting.read().expect(200);
             waiting.read().expect(400);
         }
-        assertThat(node.registry.get(new InstanceKey("DB", "db-1"))).isNull();
+        assertThat(node.registry.registered(new InstanceKey("DB", "db-1"))).isNull();
         assertThat(node.plainRegistrations()).isEqualTo(1);
         assertThat(node.plainCancels()).isEqualTo(1);
     }

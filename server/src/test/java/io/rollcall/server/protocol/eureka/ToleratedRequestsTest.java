@@ -62,14 +62,14 @@ class ToleratedRequestsTest {
         send("GET " + one).expect(200);
         send("GET " + base + "/apps/delta", "Accept: application/json").expect(200);
         send("DELETE " + one).expect(200);
-        assertThat(node.registry.get(new InstanceKey("ORDERS", "new"))).isNull();
+        assertThat(node.registry.registered(new InstanceKey("ORDERS", "new"))).isNull();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/eureka/apps/ORDERS//o-1", "/eureka/apps//ORDERS/o-1", "/eureka/apps//o-1"})
     void an_empty_segment_between_names_never_selects_an_instance(String path) {
         send("DELETE " + path).expect(404);
-        assertThat(node.registry.get(KEY)).isNotNull();
+        assertThat(node.registry.registered(KEY)).isNotNull();
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ class NacosOpenApiTest {
     }
 
     private static InstanceStatus status(String service) {
-        return Objects.requireNonNull(NODE.local.registry.shown(NacosNode.key(service, 1)))
+        return Objects.requireNonNull(NODE.local.registry.own(NacosNode.key(service, 1)))
                 .status();
     }
 
@@ -143,7 +143,7 @@ class NacosOpenApiTest {
         assertThat(answer.path("updated"))
                 .extracting(JsonNode::asText)
                 .containsExactly("10.0.0.1:1:unknown:DEFAULT:ephemeral", "10.0.0.1:3:unknown:DEFAULT:persist");
-        Instance changed = Objects.requireNonNull(NODE.local.registry.shown(eureka.key()))
+        Instance changed = Objects.requireNonNull(NODE.local.registry.own(eureka.key()))
                 .encoded()
                 .instance();
         assertThat(changed)

@@ -254,7 +254,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         node.delete(NATIVE).expect(200);
         register(LocalNode.instance("DB", "db-2"), "?ephemeral=false").expect(204);
         node.pass(Duration.ofSeconds(5));
-        assertThat(node.registry.get(DB)).isNull();
+        assertThat(node.registry.registered(DB)).isNull();
     }
 
     // Requests of Eureka clients

@@ -13,6 +13,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.Query;
 import io.rollcall.server.registry.view.RegistryReader;
@@ -42,7 +43,14 @@ class DataCenterCorrectionTest {
     private static LiveInstance live(EncodedInstance encoded) {
         LiveInstance like = shown("GO", "go-1", InstanceStatus.UP);
         return new LiveInstance(
-                INSTANCE.key(), encoded, InstanceStatus.UP, InstanceStatus.UNKNOWN, like.lease(), 1, ActionType.ADDED);
+                INSTANCE.key(),
+                InstanceKind.EPHEMERAL,
+                encoded,
+                InstanceStatus.UP,
+                InstanceStatus.UNKNOWN,
+                like.lease(),
+                1,
+                ActionType.ADDED);
     }
 
     @Test

@@ -251,7 +251,7 @@ class LastListTest {
         assertThat(listed(node)).containsExactly("a UP");
         node.delete("/api/v1/instances/SHOP/a").expect(200);
 
-        assertThat(node.registry.get(key)).isNull();
+        assertThat(node.registry.registered(key)).isNull();
         assertThat(listed(restart(node))).isEmpty();
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -43,6 +44,7 @@ class LargeAnswersTest {
                     .withMetadata(Map.of("a", HexFormat.of().formatHex(noise)));
             all.add(new LiveInstance(
                     small.key(),
+                    InstanceKind.EPHEMERAL,
                     EncodedInstance.of(large.withLastDirtyTimestamp(1)),
                     small.status(),
                     small.overriddenStatus(),

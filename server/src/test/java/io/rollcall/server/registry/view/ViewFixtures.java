@@ -16,6 +16,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Answer;
@@ -63,7 +64,14 @@ public final class ViewFixtures {
                 .withMetadata(Map.of("updated", Long.toString(updated)))
                 .withStatus(status);
         return new LiveInstance(
-                key, EncodedInstance.of(instance), status, InstanceStatus.UNKNOWN, lease(key), updated, action);
+                key,
+                InstanceKind.EPHEMERAL,
+                EncodedInstance.of(instance),
+                status,
+                InstanceStatus.UNKNOWN,
+                lease(key),
+                updated,
+                action);
     }
 
     /** Synchronized because a {@link LeaseBook} is not thread-safe. */

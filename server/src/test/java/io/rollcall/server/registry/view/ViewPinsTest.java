@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -55,7 +56,14 @@ class ViewPinsTest {
                     .instance()
                     .withMetadata(Map.of("a", HexFormat.of().formatHex(noise))));
             publisher.changed(new LiveInstance(
-                    small.key(), large, small.status(), small.overriddenStatus(), small.lease(), 1, small.action()));
+                    small.key(),
+                    InstanceKind.EPHEMERAL,
+                    large,
+                    small.status(),
+                    small.overriddenStatus(),
+                    small.lease(),
+                    1,
+                    small.action()));
         }
         reader.trim();
     }

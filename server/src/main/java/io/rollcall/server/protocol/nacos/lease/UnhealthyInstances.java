@@ -80,7 +80,7 @@ public final class UnhealthyInstances {
             Map<Boolean, List<LiveInstance>> byHeld =
                     instances.stream().collect(Collectors.partitioningBy(instance -> isHeld(instance, byNode)));
             List<LiveInstance> renewing = byHeld.getOrDefault(false, List.of()).stream()
-                    .filter(instance -> renews(instance.lease()))
+                    .filter(this::renews)
                     .toList();
             if (2 * renewing.size() >= instances.size()
                     && renewing.stream().anyMatch(instance -> instance.status() == InstanceStatus.UP)) {
@@ -103,9 +103,10 @@ public final class UnhealthyInstances {
     }
 
     /** For an instance that is not held. One without a home is only remembered from before a restart. */
-    private boolean renews(Lease lease) {
+    private boolean renews(LiveInstance instance) {
+        Lease lease = instance.lease();
         return lease.isHome()
-                || lease.isPermanent()
+                || !instance.kind().expires()
                 || (registry.leases().otherHome(lease).isPresent()
                         && registry.leases().sinceRenewal(lease).compareTo(SILENT_AFTER) < 0);
     }

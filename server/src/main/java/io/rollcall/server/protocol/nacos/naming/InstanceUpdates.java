@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.memory.Grant;
@@ -94,7 +95,7 @@ public final class InstanceUpdates {
     /** Makes an ephemeral instance healthy that has just sent a beat. */
     public CompletableFuture<?> heal(Service service, LiveInstance beating, Caller caller) {
         boolean isUnhealthy = beating.encoded().status() != InstanceStatus.UP
-                && !beating.lease().isPermanent()
+                && !beating.kind().isPersistent()
                 && InstanceMapping.stated(beating.encoded().instance(), true)
                         .filter(stated -> !stated.healthy())
                         .isPresent();
@@ -108,7 +109,7 @@ public final class InstanceUpdates {
             Service service, InstanceKey key, NacosUpdate update, Caller caller, int attempts) {
         // The entry is read first, so that its version is never newer than the instance.
         PersistentEntry entry = naming.registry().entry(key);
-        LiveInstance held = naming.registry().get(key);
+        LiveInstance held = naming.registry().registered(key);
         if (held == null) {
             return completedFuture(Optional.empty());
         }
@@ -175,8 +176,8 @@ public final class InstanceUpdates {
     }
 
     /** A remembered instance has no record to compare with. */
-    private Precondition unchanged(LiveInstance held) {
-        return naming.registry().isRemembered(held.key())
+    private static Precondition unchanged(LiveInstance held) {
+        return held.kind() == InstanceKind.REMEMBERED
                 ? Precondition.NONE
                 : new Precondition.Registered(held.encoded().lastDirtyTimestamp());
     }

@@ -62,7 +62,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
      */
     public CompletableFuture<Void> register(Service service, NacosInstance nacos, Caller caller) {
         Instance instance = stored(service, nacos);
-        LiveInstance held = registry.get(instance.key());
+        LiveInstance held = registry.registered(instance.key());
         Instance repeated = instance.withLastDirtyTimestamp(version(held));
         boolean isRepetition = held != null && held.encoded().instance().equals(repeated);
         List<InstanceKey> replaced = held == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
@@ -78,7 +78,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     /** The key of the named instance. If there is none, that of an instance at its address in another cluster. */
     private InstanceKey locate(Service service, NacosInstance named, boolean ephemeral) {
         InstanceKey key = key(service, named);
-        return registry.get(key) != null
+        return registry.registered(key) != null
                 ? key
                 : inOtherClusters(service, named, ephemeral).stream()
                         .findFirst()
@@ -92,7 +92,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         return instances(service).stream()
                 .filter(held -> held.key().id().startsWith(withCluster)
                         || held.key().id().equals(address))
-                .filter(held -> held.lease().isPermanent() != ephemeral
+                .filter(held -> held.kind().isPersistent() != ephemeral
                         && !held.key().id().equals(named.id()))
                 .filter(held -> InstanceMapping.toNacos(Endpoint.of(held))
                         .filter(seen -> seen.address().equals(address)
@@ -120,7 +120,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     /** Renews the lease of the instance at an address, and returns the instance. Empty if it has to register again. */
     public Optional<LiveInstance> beat(Service service, NacosInstance nacos, Caller caller) {
         InstanceKey key = locate(service, nacos, true);
-        LiveInstance held = renew(key, caller) ? registry.get(key) : null;
+        LiveInstance held = renew(key, caller) ? registry.registered(key) : null;
         // An imported instance has no version, and a longer lease than its client asks for.
         return version(held) == 0 ? Optional.empty() : Optional.ofNullable(held);
     }
@@ -139,13 +139,13 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
 
     /** Whether no other registration has replaced this one, as far as this node knows. */
     public boolean isLatest(Instance versioned) {
-        return version(registry.get(versioned.key())) == versioned.lastDirtyTimestamp();
+        return version(registry.registered(versioned.key())) == versioned.lastDirtyTimestamp();
     }
 
     /** The version of an ephemeral instance; 0 if this node lists none, and empty if the id is persistent. */
     public OptionalLong ephemeralVersion(InstanceKey key) {
-        LiveInstance held = registry.get(key);
-        return held != null && held.lease().isPermanent() ? OptionalLong.empty() : OptionalLong.of(version(held));
+        LiveInstance held = registry.registered(key);
+        return held != null && held.kind().isPersistent() ? OptionalLong.empty() : OptionalLong.of(version(held));
     }
 
     /** Removes an instance whose connection has closed, unless another registration has replaced it. */
@@ -166,7 +166,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
     }
 
     private Instance newer(Instance instance) {
-        long held = Math.min(version(registry.get(instance.key())), Long.MAX_VALUE - 1);
+        long held = Math.min(version(registry.registered(instance.key())), Long.MAX_VALUE - 1);
         return instance.withLastDirtyTimestamp(Math.max(wall.millis(), held + 1));
     }
 

@@ -37,7 +37,6 @@ final class RenderedHost {
 
     private final long contentHash;
     private final InstanceStatus status;
-    private final boolean hasPermanentLease;
     private final byte[] json;
 
     /** Positions in {@link #json}. */
@@ -48,7 +47,6 @@ final class RenderedHost {
 
     RenderedHost(LiveInstance from, NacosInstance mapped) {
         id = from.key().id();
-        hasPermanentLease = from.lease().isPermanent();
         address = mapped.id().equals(id) ? id : mapped.id();
         cluster = mapped.cluster();
         isUp = mapped.healthy();
@@ -79,7 +77,7 @@ final class RenderedHost {
     boolean isOf(LiveInstance instance) {
         return contentHash == instance.encoded().contentHash()
                 && status == instance.status()
-                && hasPermanentLease == instance.lease().isPermanent();
+                && isEphemeral != instance.kind().isPersistent();
     }
 
     /** The approximate heap of this object. */

@@ -225,7 +225,7 @@ final class LocalAnswers {
         InstanceReport report = new InstanceReport(registry, question.showsAuthors());
         List<PageDocuments.LeaseFacts> leases = new ArrayList<>();
         for (InstanceKey key : question.keys()) {
-            LiveInstance instance = registry.shown(key);
+            LiveInstance instance = registry.own(key);
             if (instance != null) {
                 leases.add(lease(key, report.of(instance), question.showsAuthors()));
             }

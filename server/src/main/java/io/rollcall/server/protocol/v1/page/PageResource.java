@@ -167,11 +167,11 @@ public final class PageResource {
         }
         Question question = question(Question.Topic.STORY, app, List.of(id), "", request);
         InstanceKey key = question.keys().get(0);
-        List<String> elsewhere = node.registry().get(key) != null
+        List<String> elsewhere = node.registry().registered(key) != null
                 ? List.of()
                 : new AllNamespaces(node)
                         .otherPlaces(key.app(), mayRead(request))
-                        .filter(other -> node.registry().get(new InstanceKey(other, id)) != null)
+                        .filter(other -> node.registry().registered(new InstanceKey(other, id)) != null)
                         .toList();
         return ask(
                 question,
@@ -202,7 +202,8 @@ public final class PageResource {
         Namespace namespace = question.scope();
         return ask(
                 question,
-                answers -> answers.gone(event -> node.registry().get(namespace.key(event.app(), event.id())) != null));
+                answers -> answers.gone(
+                        event -> node.registry().registered(namespace.key(event.app(), event.id())) != null));
     }
 
     private CompletionStage<Response> ask(Question question, Function<Answers, Record> document) {

@@ -15,6 +15,7 @@ import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Json;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.List;
@@ -42,6 +43,7 @@ class InstanceMappingTest {
         Lease lease = Lease.permanent(instance.key(), 0, 0);
         Endpoint shown = Endpoint.of(new LiveInstance(
                 instance.key(),
+                InstanceKind.PERSISTENT,
                 EncodedInstance.of(instance),
                 instance.status(),
                 InstanceStatus.UNKNOWN,

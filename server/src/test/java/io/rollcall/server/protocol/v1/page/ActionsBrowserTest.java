@@ -154,7 +154,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         confirm();
         see("#outcome", "db.example:5432 is registered in DB.");
         InstanceKey entry = new InstanceKey("DB", "db.example:5432");
-        assertThat(node.held(entry).lease().isPermanent()).isTrue();
+        assertThat(node.held(entry).kind().isPersistent()).isTrue();
         assertThat(node.held(entry).encoded().instance().metadata()).containsEntry("zone", "a=b");
         try (LocalNode other = new LocalNode()) {
             CommandRun.at(
@@ -188,7 +188,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         seeCommand("cancel DB db.example:5432");
         confirm();
         read("#verdict", "was removed from the persistent entries, by 127.0.0.1");
-        assertThat(node.registry.get(entry)).isNull();
+        assertThat(node.registry.registered(entry)).isNull();
     }
 
     @Test
@@ -233,7 +233,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         see("#outcome", "ORDERS: released 1 instance.");
         node.pass(Duration.ofSeconds(1));
         see("#held tbody th", "HELD");
-        assertThat(node.registry.get(ORDER)).isNull();
+        assertThat(node.registry.registered(ORDER)).isNull();
         assertThat(node.registry.size()).isEqualTo(11);
     }
 

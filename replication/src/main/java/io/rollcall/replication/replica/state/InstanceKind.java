@@ -1,0 +1,28 @@
+package io.rollcall.replication.replica.state;
+
+/**
+ * The source of a {@link LiveInstance}. That source sets the kind, and no node stores or sends it. An instance keeps its
+ * kind when another namespace borrows it.
+ */
+public enum InstanceKind {
+    /** An instance of the replica, which renews a lease. */
+    EPHEMERAL,
+    /** An ephemeral instance from this node's last list. It has no record until it registers again. */
+    REMEMBERED,
+    /** An entry of this cluster's Raft log. */
+    PERSISTENT,
+    /** The copy of a remote's ephemeral instance. */
+    EPHEMERAL_COPY,
+    /** The copy of a remote's persistent entry. */
+    PERSISTENT_COPY;
+
+    /** Whether callers see the instance as a persistent entry, of this cluster or of a remote. */
+    public boolean isPersistent() {
+        return this == PERSISTENT || this == PERSISTENT_COPY;
+    }
+
+    /** Whether the instance's lease can end in this cluster. */
+    public boolean expires() {
+        return this == EPHEMERAL || this == REMEMBERED;
+    }
+}
