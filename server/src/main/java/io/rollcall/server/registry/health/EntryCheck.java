@@ -33,6 +33,9 @@ final class EntryCheck {
     /** Why the last look-up of the host name has failed; null if it has not. */
     private @Nullable String lookupFailure;
 
+    /** The permitted address from the last successful look-up of the host name; null if there is none. */
+    private @Nullable InetAddress lastAddress;
+
     private record Event(String words, long at) {}
 
     EntryCheck(InstanceKey key, CheckPlan plan, AllowList allowed) {
@@ -49,14 +52,20 @@ final class EntryCheck {
                 : null;
     }
 
-    /** Returns the first address of the host that the allow list permits. If there is none, it notes the reason. */
+    /**
+     * Returns the first address of the host that the allow list permits. If there is none, it notes the reason. After a
+     * failed look-up it takes the last address, because the name of a container vanishes with its server.
+     */
     synchronized Optional<InetAddress> choose(CheckPlan.Checked checked, List<InetAddress> found, AllowList allowed) {
         lookupFailure = found.isEmpty() ? "the node finds no address of its host '" + checked.host() + "'" : null;
         refusal = null;
-        for (InetAddress address : found) {
+        List<InetAddress> candidates = found.isEmpty() && lastAddress != null ? List.of(lastAddress) : found;
+        lastAddress = null;
+        for (InetAddress address : candidates) {
             refusal = allowed.refusal(address, checked.port(), checked.registrar())
                     .orElse(null);
             if (refusal == null) {
+                lastAddress = address;
                 return Optional.of(address);
             }
         }
@@ -72,7 +81,7 @@ final class EntryCheck {
         if (plan instanceof CheckPlan.Unchecked unchecked) {
             return unchecked.broken() ? unchecked.why() : null;
         }
-        return lookupFailure != null ? lookupFailure : refusal;
+        return lookupFailure != null && lastAddress == null ? lookupFailure : refusal;
     }
 
     CheckPlan plan() {
@@ -82,6 +91,12 @@ final class EntryCheck {
     /** Replaces the plan. A running dial becomes obsolete, and the check must be assigned again. */
     synchronized void plan(CheckPlan changed, AllowList allowed) {
         end();
+        if (!(plan instanceof CheckPlan.Checked before
+                && changed instanceof CheckPlan.Checked after
+                && after.address() == null
+                && before.host().equals(after.host()))) {
+            lastAddress = null;
+        }
         plan = changed;
         refusal = refusal(changed, allowed);
         mine = false;
@@ -99,6 +114,10 @@ final class EntryCheck {
         end();
         mine = false;
         node = responsible;
+        if (responsible != null) {
+            // The host may move while another node follows it.
+            lastAddress = null;
+        }
     }
 
     /** Assigns the check to this node, which starts with the stored verdict {@code held}. */
@@ -162,7 +181,7 @@ final class EntryCheck {
             return new CheckState(standing, "", null, node, unchecked.why(), null);
         }
         CheckPlan.Checked checked = (CheckPlan.Checked) plan;
-        if (lookupFailure != null) {
+        if (lookupFailure != null && lastAddress == null) {
             return new CheckState(
                     Standing.BROKEN, checked.spec().toString(), checked.where(), node, lookupFailure, null);
         }
@@ -183,7 +202,10 @@ final class EntryCheck {
         if (!mine) {
             return node == null ? "no node is ready" : "node " + node + " checks it";
         }
-        return last == null ? "its first check is pending" : last.words;
+        String result = last == null ? "its first check is pending" : last.words;
+        return lookupFailure == null || lastAddress == null
+                ? result
+                : result + "; " + lookupFailure + ", and checks the last one, " + lastAddress.getHostAddress();
     }
 
     private CheckState.Findings findings(long now) {

@@ -8,6 +8,7 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.config.checks.CheckRules;
 import io.rollcall.server.platform.network.AllowList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,11 @@ class HostNameChecksTest {
         rig.passSeconds(300);
     }
 
+    private void loseName() {
+        rig.dns.away = true;
+        rig.passSeconds(300);
+    }
+
     @Test
     void the_check_follows_the_name() {
         moveTo("10.0.0.2");
@@ -54,16 +60,76 @@ class HostNameChecksTest {
     }
 
     @Test
-    void a_failed_look_up_keeps_the_verdict_and_shows_as_a_problem() {
+    void a_failed_look_up_checks_the_last_address() {
         moveTo("10.0.0.2");
-        rig.dns.away = true;
-        rig.passSeconds(300);
+        loseName();
         assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.UP);
-        assertThat(checks.problems().get(DB.key())).contains("no address of its host 'db.example'");
+        assertThat(checks.problems()).isEmpty();
+        assertThat(checks.state(DB.key()).orElseThrow().says())
+                .endsWith("no address of its host 'db.example', and checks the last one, 10.0.0.2");
+
+        rig.dialer.unhealthy("10.0.0.2:5432");
+        rig.passSeconds(300);
+        assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.DOWN);
 
         rig.dns.away = false;
-        moveTo("10.0.0.1");
-        assertThat(checks.problems()).isEmpty();
-        assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.DOWN);
+        moveTo("10.0.0.3");
+        assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.UP);
+        assertThat(checks.state(DB.key()).orElseThrow().says()).doesNotContain("no address");
+    }
+
+    @Test
+    void a_failed_look_up_dials_neither_a_refused_address_nor_the_one_before() {
+        moveTo("10.0.1.1");
+        long dials = checks.counters().getOrDefault("health.dial", -1L);
+
+        loseName();
+
+        assertThat(checks.counters()).containsEntry("health.dial", dials);
+    }
+
+    @Test
+    void a_changed_check_keeps_the_last_address_if_the_allow_list_permits_it() {
+        CheckRig own = new CheckRig();
+        CheckScheduler byRegistrar = own.start("DB: tcp");
+        own.dns.hosts.put("db.example", List.of("10.0.0.1"));
+        CheckRig.put(byRegistrar, registered("10.0.0.1", "1"));
+        own.passSeconds(60);
+        own.dns.away = true;
+
+        CheckRig.put(byRegistrar, registered("10.0.0.1", "2"));
+        own.passSeconds(60);
+        CheckRig.put(byRegistrar, registered("10.0.0.9", "3"));
+        own.passSeconds(60);
+
+        assertThat(own.dialer.to("10.0.0.1:2")).isNotEmpty();
+        assertThat(own.dialer.to("10.0.0.1:3")).isEmpty();
+    }
+
+    private static Instance registered(String from, String checkedPort) {
+        return DB.withMetadata(Map.of("rollcall.registered-from", from, "rollcall.check.port", checkedPort));
+    }
+
+    @Test
+    void a_new_name_without_an_address_keeps_the_verdict_and_shows_as_a_problem() {
+        moveTo("10.0.0.2");
+        CheckRig.put(checks, Instance.of("DB", "d", "new.example", "new.example", DB.port()));
+        rig.dialer.unhealthy("10.0.0.2:5432");
+        rig.passSeconds(300);
+
+        assertThat(rig.notes.get(DB.key())).isEqualTo(InstanceStatus.UP);
+        assertThat(checks.problems().get(DB.key())).contains("no address of its host 'new.example'");
+    }
+
+    @Test
+    void a_check_that_returns_from_another_node_has_no_last_address() {
+        rig.ready.remove("a");
+        rig.ready.add("b");
+        loseName();
+        rig.ready.remove("b");
+        rig.ready.add("a");
+        rig.passSeconds(300);
+
+        assertThat(checks.problems().get(DB.key())).contains("no address of its host 'db.example'");
     }
 }
