@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public record ValuesResource(Registry registry, RegistryReader reader) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SELECTORS = "use id=ID or where=NAME=VALUE, or no parameter to change all instances";
     private static final String EXAMPLE = "send for example {\"weight\": 0.1, \"metadata\": {\"version\": \"2\"}}";
 
     /**
@@ -68,6 +69,7 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
             @QueryParam("where") List<String> where,
             byte[] body) {
         RequestBodies.requireJson(request);
+        requireSelection(Objects.requireNonNullElse(request.getQueryString(), ""), id, where);
         ValueEdit edit = edit(RequestBodies.document(request, body));
         String name = InstanceKey.appName(app);
         Predicate<Instance> matches =
@@ -88,6 +90,17 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
         return done.thenApply(all -> changed.isEmpty()
                 ? new Problem(404, "No such instance", "no instance of '" + name + "' matches").response()
                 : Documents.response(new ValuesDocument(changed)));
+    }
+
+    /** Only a request without parameters means all instances, so that a mistyped selector changes none. */
+    private static void requireSelection(String query, @Nullable String id, List<String> where) {
+        if (id != null && id.isBlank()) {
+            throw ProblemException.badRequest("id is empty; " + SELECTORS);
+        }
+        if (id == null && where.isEmpty() && !query.isEmpty()) {
+            throw ProblemException.badRequest(
+                    "the parameter '" + Excerpt.of(query.split("=", 2)[0]) + "' is unknown; " + SELECTORS);
+        }
     }
 
     /** Borrowed instances belong to another namespace, so they are left out. */

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.HttpAnswer;
+import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +128,26 @@ class NacosOpenApiTest {
         assertThat(status("drained")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
         instance("PUT", "drained", "&enabled=true").expect(200);
         assertThat(status("drained")).isEqualTo(InstanceStatus.UP);
+    }
+
+    @Test
+    void a_batch_for_all_instances_refuses_unknown_parameters_but_takes_those_of_clients() {
+        String route = " v1/ns/instance/metadata/batch";
+        String batch = "serviceName=typo&metadata=color%3Dblue";
+        send("POST v1/ns/instance", "serviceName=typo&ip=10.0.0.1&port=1").expect(200);
+        send("POST v1/ns/instance", "serviceName=typo&ip=10.0.0.1&port=2").expect(200);
+
+        for (String wrong : List.of("&ip=10.0.0.1&port=1", "&instance=x", "&clusterName=east&instances=%5B%5D")) {
+            assertThat(send("PUT" + route, batch + wrong).expect(400).text()).contains("does not know the parameter");
+            send("DELETE" + route, batch + wrong).expect(400);
+        }
+        assertThat(NODE.local.json("/eureka/apps/TYPO").findValues("color")).isEmpty();
+
+        String one = "&other=x&instances=" + URLEncoder.encode("[{\"ip\":\"10.0.0.1\",\"port\":1}]", UTF_8);
+        assertThat(send("PUT" + route, batch + one).json().path("updated")).hasSize(1);
+        send("PUT" + route, batch + "&app=unknown&encoding=UTF-8&consistencyType=ephemeral")
+                .expect(200);
+        assertThat(NODE.local.json("/eureka/apps/TYPO").findValues("color")).hasSize(2);
     }
 
     @Test

@@ -182,9 +182,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
         return calls.answer(request, body, call -> {
             Fields fields = call.fields();
             fields.require("metadata");
-            List<NacosInstance> named = fields.has("instances")
-                    ? fields.objects("instances").stream().map(NacosJson::read).toList()
-                    : List.of();
+            List<NacosInstance> named = BatchSelection.read(fields);
             return updates.updateAll(
                     call.service(),
                     named,

@@ -53,6 +53,10 @@ public final class Fields {
         return new Fields(object);
     }
 
+    public Iterable<String> names() {
+        return object::fieldNames;
+    }
+
     public boolean has(String name) {
         return object.hasNonNull(name);
     }
