@@ -163,8 +163,7 @@ public final class Node implements NodeContext, AutoCloseable {
         try {
             listen();
             persistence.start(peers, port());
-            // The first tick sets the start time, so that the time of the start does not count as a pause of the
-            // process.
+            // The first tick sets the start time, so that the start does not count as a pause of the process.
             core.replica().tick();
             clock.after(TICK, this::tick);
             restart.start();
@@ -293,6 +292,11 @@ public final class Node implements NodeContext, AutoCloseable {
     @Override
     public RestartGrace grace() {
         return grace;
+    }
+
+    @Override
+    public Optional<String> lastListWarning() {
+        return restart.listWarning();
     }
 
     /** Whether the node has what other servers and its Raft log can give it, or has waited for that long enough. */

@@ -12,6 +12,7 @@ import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.registry.restart.ListFile;
 import io.rollcall.server.registry.restart.ListKeeper;
 import io.rollcall.server.registry.restart.RestartGrace;
+import io.rollcall.server.registry.watch.WatchHub;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
@@ -83,11 +84,13 @@ final class Restart {
 
     /** A plain node on loopback starts empty, as tests expect. */
     private static boolean keepsList(Config config, RestartGrace grace) {
-        return config.get(Keys.REMEMBER)
-                .orElseGet(() -> grace.hasReaders()
-                        || !config.isLoopback()
-                        || !config.get(Keys.PEERS).isEmpty()
-                        || !config.get(Keys.EUREKA_PEERS).isEmpty());
+        return config.get(Keys.REMEMBER).orElseGet(() -> grace.hasReaders() || isInNetwork(config));
+    }
+
+    private static boolean isInNetwork(Config config) {
+        return !config.isLoopback()
+                || !config.get(Keys.PEERS).isEmpty()
+                || !config.get(Keys.EUREKA_PEERS).isEmpty();
     }
 
     private Knowledge knowledge() {
@@ -97,14 +100,24 @@ final class Restart {
 
     /** A node that waits for no other server has settled when this method returns. */
     void start() {
-
         if (file != null) {
             keeper = new ListKeeper(
-                    file, new ListFile.Address(node.port(), node.config().needsTls()), node.core(), loop);
+                    file, new ListFile.Address(node.port(), node.config().needsTls()), node.core(), grace, loop);
         }
         if (!settled) {
             when(node.core().replica()::isSynced, this::askPeers);
+        } else if (isInNetwork(node.config())) {
+            // Without files, any start may be a restart. The time begins again once the node answers reads.
+            assumeEarlierClients();
+            when(hasAllElse, this::assumeEarlierClients);
         }
+    }
+
+    /** Neither a peer nor the last list tells which clients have read from this node. */
+    private void assumeEarlierClients() {
+        WatchHub watches = node.core().watches();
+        watches.pollers().restarted();
+        watches.callers().restarted(watches.pollers().answerLifetime());
     }
 
     private void when(BooleanSupplier condition, Runnable task) {
@@ -151,6 +164,10 @@ final class Restart {
                 && isMissing(Namespace.PUBLIC)) {
             grace.start();
         }
+        // A node with a new disk in a running cluster may replace one that had clients.
+        if (knowledge != Knowledge.NEW) {
+            assumeEarlierClients();
+        }
         list.settle(knowledge == Knowledge.RESTARTED ? graceTime : Duration.ZERO);
         knowsAtNanos = loop.nanos() + graceTime.toNanos();
         settled = true;
@@ -165,6 +182,10 @@ final class Restart {
 
     boolean isSettled() {
         return settled;
+    }
+
+    Optional<String> listWarning() {
+        return Optional.ofNullable(keeper).flatMap(ListKeeper::warning);
     }
 
     void close() {

@@ -14,6 +14,7 @@ import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.view.RegistryReader;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,9 @@ public interface NodeContext extends NodeState {
 
     /** The time after a restart in which the node must not report an application as missing. */
     RestartGrace grace();
+
+    /** Why the node cannot write its last list; empty if it can, or keeps none. */
+    Optional<String> lastListWarning();
 
     /** Checks whether the watchers of all nodes have received a change. */
     DeliveryTracker deliveries();

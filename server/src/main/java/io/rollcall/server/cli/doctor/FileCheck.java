@@ -39,7 +39,7 @@ record FileCheck(Config config) implements Check {
         open(found, () -> TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES));
         open(found, () -> config.get(Keys.EUREKA_PEERS_CREDENTIALS)
                 .ifPresent(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file)));
-        open(found, () -> RaftConfig.settings(config).ifPresent(settings -> checkDataDirectory(found)));
+        open(found, () -> checkDataDirectory(found));
         SECRET.forEach(key -> config.get(key).ifPresent(file -> checkReaders(key, file, found)));
         return found.isEmpty() ? List.of(Finding.ok("The files that settings name can be used.")) : found;
     }
@@ -66,6 +66,11 @@ record FileCheck(Config config) implements Check {
     }
 
     private void checkDataDirectory(List<Finding> found) {
+        boolean hasStore = RaftConfig.settings(config).isPresent();
+        // A node without a store has peers, so it keeps a last list by default.
+        if (!hasStore && !config.get(Keys.REMEMBER).orElse(true)) {
+            return;
+        }
         Path given = config.get(Keys.DATA_DIR).toAbsolutePath();
         Path existing = given;
         while (!Files.exists(existing) && existing.getParent() != null) {
@@ -73,7 +78,7 @@ record FileCheck(Config config) implements Check {
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             found.add(Finding.problem(
-                    "Persistent entries cannot be stored in " + given + ", because "
+                    (hasStore ? "Persistent entries" : "The last list") + " cannot be stored in " + given + ", because "
                             + (Files.isDirectory(existing)
                                     ? "user " + System.getProperty("user.name") + " may not write to " + existing
                                     : existing + " is no directory")

@@ -48,7 +48,8 @@ public final class CallersCommand extends NodeCommand {
                     Words.printable(String.join(",", client.nodes())));
         }
         if (found.callers().isEmpty()) {
-            out.println("No client asks for " + Words.printable(found.app()) + " by name.");
+            String nobody = found.gaps().isEmpty() ? "No client" : "No known client";
+            out.println(nobody + " asks for " + Words.printable(found.app()) + " by name.");
         } else {
             table.print(out);
         }

@@ -51,6 +51,7 @@ public final class DnsServer implements Feature.Part {
         this.loop = node.environment().loop("dns-timers");
         this.waiting = new WaitingQueries(node.budget(), metrics);
         Domain domain = new Domain(config.get(DnsFeature.DOMAIN), config.get(DnsFeature.TTL));
+        node.core().watches().pollers().expectCaching(domain.ttl());
         this.zone = new ServiceZone(
                 domain,
                 new HostAddresses(

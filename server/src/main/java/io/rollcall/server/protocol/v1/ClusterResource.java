@@ -109,11 +109,12 @@ public record ClusterResource(NodeContext node) {
                 .sum();
     }
 
-    private static List<String> warnings(ClusterReport report, @Nullable AccessControl access) {
+    private List<String> warnings(ClusterReport report, @Nullable AccessControl access) {
         List<String> warnings = new ArrayList<>(report.tls().warnings());
         if (access != null) {
             access.warning().ifPresent(warnings::add);
         }
+        node.lastListWarning().ifPresent(warnings::add);
         return warnings;
     }
 

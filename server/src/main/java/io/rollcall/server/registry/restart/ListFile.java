@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -48,6 +49,13 @@ public final class ListFile {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final Path path;
+
+    /** The next list, while it is written. */
+    private final Path part;
+
+    /** An empty file that exists while the list is incomplete. The format of the list has no field for that. */
+    private final Path incomplete;
+
     private final InstantSource wall;
 
     /** Of the entries that this process has written. */
@@ -68,6 +76,8 @@ public final class ListFile {
 
     public ListFile(Config config, InstantSource wall) {
         this.path = NodeFiles.path(config, "list");
+        this.part = NodeFiles.path(config, "list.part");
+        this.incomplete = NodeFiles.path(config, "list.incomplete");
         this.wall = wall;
     }
 
@@ -82,6 +92,9 @@ public final class ListFile {
      */
     void read(Address address, Consumer<SavedInstance> action) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
+            if (file.size() == 0) {
+                throw new UnusableListException("it is damaged, or the last run could not write it");
+            }
             Header header = Header.read(Channels.newInputStream(file));
             requireIntact(file, header);
             requireCurrent(header, address);
@@ -147,6 +160,51 @@ public final class ListFile {
         }
     }
 
+    /**
+     * Tries what {@link #append} and {@link #replace} need, and leaves the list as it is. A read-only disk keeps a list
+     * that the last run could neither update nor {@link #discard}.
+     *
+     * @throws NoSuchFileException if there is no list
+     * @throws UnusableListException if this process cannot write it
+     */
+    void requireWritable() throws IOException {
+        try {
+            FileChannel.open(path, StandardOpenOption.WRITE).close();
+            Files.deleteIfExists(part);
+            Files.delete(Files.createFile(part));
+        } catch (NoSuchFileException none) {
+            throw none;
+        } catch (IOException failed) {
+            throw new UnusableListException("it cannot be written (" + failed + "), so it may lack changes");
+        }
+    }
+
+    /** Makes the list unusable. An empty file needs no right to the directory, and still shows that the node has run. */
+    void discard() throws IOException {
+        replacedLength = -1;
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            file.truncate(0).force(true);
+        } catch (IOException readOnly) {
+            Files.deleteIfExists(path);
+        }
+    }
+
+    /** False if the node wrote the list while instances were still registering again. */
+    boolean isComplete() {
+        return !Files.exists(incomplete);
+    }
+
+    void markIncomplete() throws IOException {
+        if (isComplete()) {
+            NodeFiles.createDirectoryOf(incomplete);
+            Files.createFile(incomplete);
+        }
+    }
+
+    void markComplete() throws IOException {
+        Files.deleteIfExists(incomplete);
+    }
+
     /** Whether {@link #append} may be called. Otherwise the file must be replaced. */
     boolean takesAppends() {
         return replacedLength >= 0 && length - replacedLength <= Math.max(SMALL_BYTES, replacedLength);
@@ -159,7 +217,6 @@ public final class ListFile {
         length = 0;
         checksum.reset();
         NodeFiles.createDirectoryOf(path);
-        Path part = path.resolveSibling(path.getFileName() + ".part");
         Files.deleteIfExists(part);
         try {
             // Metadata can contain what only some callers may read.

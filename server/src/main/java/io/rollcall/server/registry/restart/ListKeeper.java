@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -46,6 +47,7 @@ public final class ListKeeper {
     private final ListFile.Address address;
     private final RegistryCore core;
     private final LastList list;
+    private final RestartGrace grace;
     private final Loop loop;
 
     /** Guards the changed keys, and is never held during I/O. */
@@ -56,27 +58,31 @@ public final class ListKeeper {
     private boolean isWriteDue;
     private volatile Duration delay = DELAY;
 
-    /** These three are guarded by this. */
+    /** Null unless the last write has failed. */
+    private volatile @Nullable String warning;
+
+    /** These two are guarded by this. */
     private ChangeFeed.@Nullable Subscription subscription;
 
-    private boolean isFailing;
     private boolean isClosed;
 
-    public ListKeeper(ListFile file, ListFile.Address address, RegistryCore core, Loop loop) {
+    public ListKeeper(ListFile file, ListFile.Address address, RegistryCore core, RestartGrace grace, Loop loop) {
         this.file = file;
         this.address = address;
         this.core = core;
         this.list = core.replica().lastList();
+        this.grace = grace;
         this.loop = loop;
     }
 
     /**
      * Lists the instances of the file as remembered ones, in the namespaces that no other server has provided. Returns
-     * whether it restored all of them, and logs why not.
+     * whether it restored a complete list, and logs why not.
      */
     public synchronized boolean restore(Predicate<Namespace> isMissing, Duration least) {
         AtomicInteger leftOut = new AtomicInteger();
         try {
+            file.requireWritable();
             file.read(address, saved -> {
                 InstanceKey key = saved.key();
                 if (!isMissing.test(Namespace.of(key))) {
@@ -110,6 +116,10 @@ public final class ListKeeper {
                     "the heap has no room for {} instances of the last list; raise -Xmx in ROLLCALL_JAVA_OPTS",
                     leftOut);
         }
+        if (!file.isComplete()) {
+            log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
+            return false;
+        }
         return leftOut.get() == 0;
     }
 
@@ -118,6 +128,9 @@ public final class ListKeeper {
         if (!isClosed) {
             subscription = core.reader().changes().subscribe(this::changed);
             loop.execute(this::heartbeat);
+            if (!grace.isOver()) {
+                loop.after(grace.remaining(), this::writeChanges);
+            }
         }
     }
 
@@ -138,7 +151,7 @@ public final class ListKeeper {
 
     /** After a failure, only the heartbeat tries again. */
     private synchronized void writeChanges() {
-        if (!isFailing) {
+        if (warning == null) {
             write();
         }
     }
@@ -153,6 +166,7 @@ public final class ListKeeper {
         if (isClosed) {
             return;
         }
+        boolean isComplete = grace.isOver();
         Set<InstanceKey> keys;
         boolean hasAll;
         synchronized (noting) {
@@ -164,15 +178,22 @@ public final class ListKeeper {
         }
         long begin = loop.nanos();
         try {
+            // In this order, a crash never leaves an incomplete list without its mark.
+            if (!isComplete) {
+                file.markIncomplete();
+            }
             if (hasAll && file.takesAppends() && Files.exists(file.path())) {
                 file.append(address, keys, list::saved);
             } else {
                 file.replace(address, list.keys(), list::saved);
             }
-            if (isFailing) {
+            if (isComplete) {
+                file.markComplete();
+            }
+            if (warning != null) {
                 log.info("this node can write its last list {} again", file.path());
             }
-            isFailing = false;
+            warning = null;
         } catch (IOException failed) {
             fail(failed);
         }
@@ -180,21 +201,25 @@ public final class ListKeeper {
         delay = Duration.ofNanos(Math.max(DELAY.toNanos(), pause));
     }
 
-    /** Deletes the file: it lacks changes, such as a drain, and a full disk needs its room. */
+    /** Discards the list: it lacks changes, such as a drain, and a full disk needs its room. */
     private void fail(IOException failed) {
         try {
-            Files.deleteIfExists(file.path());
+            file.discard();
         } catch (IOException stays) {
             failed.addSuppressed(stays);
         }
-        if (!isFailing) {
-            log.warn(
-                    "cannot write {} ({}), so this node will not know its instances and drains after a restart; set"
-                            + " data-dir to a directory that this process can write to, or set remember to false",
-                    file.path(),
-                    failed.toString());
+        String text = "cannot write " + file.path() + " (" + failed
+                + "), so this node will not know its instances and drains after a restart; set data-dir to a"
+                + " directory that this process can write to, or set remember to false";
+        if (warning == null) {
+            log.warn("{}", text);
         }
-        isFailing = true;
+        warning = text;
+    }
+
+    /** Why the last write has failed. It does not wait for the disk. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(warning);
     }
 
     /** Writes the last changes. Before {@link #start}, it leaves the file of the last run as it is. */

@@ -108,6 +108,11 @@ public final class RestartGrace {
         }
     }
 
+    /** Zero once the grace is over. */
+    Duration remaining() {
+        return Duration.ofNanos(Math.max(0, endNanos - nanos.getAsLong()));
+    }
+
     /** Whether an application that this node does not know can be reported as missing. */
     public boolean isOver() {
         return nanos.getAsLong() - endNanos >= 0;

@@ -44,6 +44,7 @@ public final class CallerTable {
 
     private volatile long sweptAt;
     private volatile long incompleteUntil;
+    private volatile long lacksLastRunUntil;
 
     /**
      * What one client asks for.
@@ -105,6 +106,7 @@ public final class CallerTable {
         this.maxBytes = maxBytes;
         sweptAt = nanos.getAsLong();
         incompleteUntil = sweptAt;
+        lacksLastRunUntil = sweptAt;
     }
 
     public void include(Subscribers more) {
@@ -162,6 +164,16 @@ public final class CallerTable {
     /** False if a read was left out lately for lack of room. */
     public boolean isComplete() {
         return nanos.getAsLong() - incompleteUntil >= 0;
+    }
+
+    /** Notes that the node has lost the reads of its last run, whose answers last for the given time. */
+    public void restarted(Duration lasts) {
+        lacksLastRunUntil = nanos.getAsLong() + lasts.plus(MEMORY).toNanos();
+    }
+
+    /** Whether the table could still hold reads of the node's last run, had the node not restarted. */
+    public boolean lacksLastRun() {
+        return nanos.getAsLong() - lacksLastRunUntil < 0;
     }
 
     /** Passes each remembered read with its age. */

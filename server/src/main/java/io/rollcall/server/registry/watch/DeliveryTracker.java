@@ -51,8 +51,12 @@ public final class DeliveryTracker {
         void ask(DeliveryQuery query, Consumer<Map<String, Optional<Watching>>> whenAll);
     }
 
-    /** The last answer of each node, and whether every node that is ready has delivered the change to all watchers. */
-    public record Report(boolean complete, SortedMap<String, Optional<Watching>> nodes) {}
+    /**
+     * The last answer of each node, and whether every node that is ready has delivered the change to all watchers.
+     *
+     * @param assumedPoll the wait for the clients of a node that gave no answer
+     */
+    public record Report(boolean complete, SortedMap<String, Optional<Watching>> nodes, Duration assumedPoll) {}
 
     /** @param firstNumber number before the first query; two nodes should not start with the same one */
     public DeliveryTracker(WatchHub hub, WatchSource source, Others others, Loop loop, long firstNumber) {
@@ -102,7 +106,7 @@ public final class DeliveryTracker {
                             && (one.get().state() == Watching.State.TOLD
                                     || one.get().state() == Watching.State.NOT_READY));
             if (done || loop.nanos() >= until) {
-                report.complete(new Report(done, all));
+                report.complete(new Report(done, all, hub.pollers().answerLifetime()));
             } else {
                 loop.after(QUERY_INTERVAL, () -> ask(query, until, report));
             }
@@ -124,7 +128,8 @@ public final class DeliveryTracker {
 
     /** Answers a query: whether the watchers of this node have received the change. */
     public Watching watching(DeliveryQuery query) {
-        Pollers.Polling polling = hub.pollers().count();
+        Pollers.Polling polling =
+                source.mayBeRead() ? hub.pollers().count() : hub.pollers().countWhileRefusing();
         CompletableFuture<Delivery> check = check(query);
         Watching.State state = source.mayBeRead() ? Watching.State.BEHIND : Watching.State.NOT_READY;
         int watchers = 0;

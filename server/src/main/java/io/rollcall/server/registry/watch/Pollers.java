@@ -2,6 +2,8 @@ package io.rollcall.server.registry.watch;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
@@ -18,6 +20,12 @@ public final class Pollers {
     private final ConcurrentHashMap<InetAddress, Poll> polls = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
 
+    /** The longest time for which a client with the usual settings uses one answer. */
+    private volatile Duration answerLifetime = DEFAULT_INTERVAL;
+
+    /** Until when a client may use an answer of the node's last run. */
+    private volatile long unheardUntil;
+
     /**
      * @param last time of the last request, or of the answer to a long poll
      * @param interval before that request; 0 after the first one
@@ -27,6 +35,22 @@ public final class Pollers {
 
     Pollers(LongSupplier nanos) {
         this.nanos = nanos;
+        this.unheardUntil = nanos.getAsLong();
+    }
+
+    /** Declares that the clients of a protocol may cache each answer. Call it before the node starts. */
+    public void expectCaching(Duration ttl) {
+        answerLifetime = Collections.max(List.of(answerLifetime, ttl));
+    }
+
+    /** The wait for clients that nobody has counted. */
+    public Duration answerLifetime() {
+        return answerLifetime;
+    }
+
+    /** Assumes a poller for one {@link #answerLifetime}, because the clients of the last run have not asked again yet. */
+    public void restarted() {
+        unheardUntil = nanos.getAsLong() + answerLifetime.toNanos();
     }
 
     public void polled(InetAddress address) {
@@ -61,12 +85,22 @@ public final class Pollers {
     public record Polling(int addresses, Duration slowest) {}
 
     public Polling count() {
+        return count(unheardUntil - nanos.getAsLong());
+    }
+
+    /** Counts for a node that refuses reads. Its clients keep their answers, and it cannot count their requests. */
+    Polling countWhileRefusing() {
+        return count(answerLifetime.toNanos());
+    }
+
+    /** An assumed poller counts as one address, because the commands of earlier releases name no wait for 0. */
+    private Polling count(long assumedNanos) {
         long now = nanos.getAsLong();
         polls.values().removeIf(poll -> now - poll.last > EXPIRY.toNanos() && now - poll.cachedUntil > 0);
         long slowest = polls.values().stream()
                 .mapToLong(poll -> Math.max(Math.max(poll.interval, now - poll.last), poll.cachedUntil - now))
-                .reduce(DEFAULT_INTERVAL.toNanos(), Math::max);
-        int addresses = polls.size();
+                .reduce(Math.max(DEFAULT_INTERVAL.toNanos(), assumedNanos), Math::max);
+        int addresses = Math.max(polls.size(), assumedNanos > 0 ? 1 : 0);
         return new Polling(addresses, addresses == 0 ? Duration.ZERO : Duration.ofNanos(slowest));
     }
 }

@@ -67,6 +67,19 @@ class FileCheckTest {
     }
 
     @Test
+    void a_node_without_a_store_needs_the_data_directory_for_its_last_list() throws IOException {
+        String data = "data-dir=" + Files.writeString(folder.resolve("file"), "");
+        String peers = "peers=http://127.0.0.1:8762";
+        String secret = "cluster-secret-file=" + secret("rw-------");
+
+        assertProblem(
+                new FileCheck(config(data, peers, secret)),
+                "The last list cannot be stored",
+                "--data-dir /var/lib/rollcall");
+        assertNoProblem(new FileCheck(config(data, peers, secret, "remember=false")));
+    }
+
+    @Test
     void a_node_that_is_not_among_its_members_is_found() {
         assertProblem(
                 new FileCheck(config("name=c", "raft.members=a@127.0.0.1:9761,b@127.0.0.1:9762")),

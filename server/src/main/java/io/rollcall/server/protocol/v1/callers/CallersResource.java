@@ -77,7 +77,7 @@ public record CallersResource(NodeContext node) {
 
     private NodeCallers here(String application) {
         return NodeCallers.find(
-                node.config().get(Keys.NAME), application, node.core().watches().callers(), node.reader());
+                node.config().get(Keys.NAME), application, node.core().watches().callers(), node.reader(), node);
     }
 
     private CallersDocument document(
@@ -103,6 +103,9 @@ public record CallersResource(NodeContext node) {
             answer.callers().forEach(client -> callers.merge(NodeCallers.key(client), client, NodeCallers::merged));
             answer.wholeList().forEach((protocol, some) -> readers.computeIfAbsent(protocol, unused -> new HashSet<>())
                     .addAll(some));
+            if (answer.started()) {
+                gaps.add("Node " + name + " has started recently, so clients that have not asked since are missing.");
+            }
             if (answer.forgets()) {
                 gaps.add("Node " + name + " had no room to remember all reads; a larger heap gives it more.");
             }

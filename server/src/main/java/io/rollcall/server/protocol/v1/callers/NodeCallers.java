@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1.callers;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.protocol.v1.document.CallersDocument.Client;
 import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.view.RegistryReader;
@@ -25,12 +26,15 @@ import org.jspecify.annotations.Nullable;
  * @param wholeList by protocol, one text for each reader of the whole list, so that a reader at two nodes counts once
  * @param forgets whether the node had no room for a read
  * @param cut whether it has more than {@link #MOST} callers
+ * @param started whether it has started so recently that it lacks earlier reads
  */
-record NodeCallers(List<Client> callers, Map<String, List<String>> wholeList, boolean forgets, boolean cut) {
+record NodeCallers(
+        List<Client> callers, Map<String, List<String>> wholeList, boolean forgets, boolean cut, boolean started) {
     static final int MOST = 2_000;
 
     /** @param application its stored name */
-    static NodeCallers find(String node, String application, CallerTable known, RegistryReader reader) {
+    static NodeCallers find(
+            String node, String application, CallerTable known, RegistryReader reader, NodeState state) {
         String name = Namespace.shown(application);
         Set<String> aliases = new HashSet<>();
         for (LiveInstance instance : reader.instances(application)) {
@@ -68,7 +72,11 @@ record NodeCallers(List<Client> callers, Map<String, List<String>> wholeList, bo
         Map<String, List<String>> lists = new TreeMap<>();
         wholeList.forEach((protocol, readers) -> lists.put(protocol, List.copyOf(readers)));
         return new NodeCallers(
-                callers.values().stream().limit(MOST).toList(), lists, !known.isComplete(), callers.size() > MOST);
+                callers.values().stream().limit(MOST).toList(),
+                lists,
+                !known.isComplete(),
+                callers.size() > MOST,
+                !state.isSynchronized() || known.lacksLastRun());
     }
 
     /** A namespace that could borrow the application does not depend on it while it shows instances of another origin. */

@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.v1.document;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.replication.wire.PeerAnswer.Watching;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,8 +26,9 @@ public record DrainDocument(
                 answers.stream().mapToInt(Watching::watchers).sum(),
                 answers.stream().mapToInt(Watching::behind).sum(),
                 answers.stream().mapToInt(Watching::pollers).sum(),
-                answers.stream()
-                        .mapToLong(one -> one.slowestPoll().toMillis())
+                report.nodes().values().stream()
+                        .map(one -> one.map(Watching::slowestPoll).orElse(report.assumedPoll()))
+                        .mapToLong(Duration::toMillis)
                         .max()
                         .orElse(0),
                 report.nodes().entrySet().stream()

@@ -34,9 +34,10 @@ export function CallersOf({ app }) {
   const [shown, pages] = usePages(value?.callers ?? [], app);
   /** @param {Caller} caller */
   const key = ({ namespace, address, identity, protocol }) => [namespace, address, identity, protocol].join(" ");
+  const nobody = value?.gaps.length ? "No known client" : "No client";
   return card("callers", "Callers", "at all nodes, in the last 5 minutes",
     value === null ? pending(failure)
-      : shown.length === 0 ? empty("No client asks for it by name.") : table(COLUMNS, shown, key),
+      : shown.length === 0 ? empty(`${nobody} asks for it by name.`) : table(COLUMNS, shown, key),
     pages,
     value && notes(value) && h("footer", { class: "pages quiet" }, notes(value)));
 }

@@ -1,0 +1,117 @@
+package io.rollcall.server.registry.restart;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.CommandRun;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.platform.files.PrivateFile;
+import io.rollcall.server.protocol.v1.document.DrainDocument;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What drains and the list of callers say about the clients of a node's last run. */
+class EarlierClientsTest {
+    private static final String GAP = "Node b has started recently, so clients that have not asked since are missing.";
+
+    @TempDir
+    Path folder = Path.of(".");
+
+    private static long drainWaitMillis(LocalNode node) {
+        var report = node.drains.begin(Namespace.PUBLIC, 0, ofSeconds(1));
+        node.time.passUntil(report::isDone);
+        return DrainDocument.of(report.join()).slowestPollMillis();
+    }
+
+    private static List<String> gaps(LocalNode node) {
+        return node.json("/api/v1/applications/SHOP/callers")
+                .path("gaps")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    private LocalNode restarted(String settings) {
+        LocalNode.Setup setup =
+                LocalNode.with(Stream.concat(Stream.of("name=b", "data-dir=" + folder), Stream.of(settings.split(" ")))
+                        .toArray(String[]::new));
+        setup.start().close();
+        return setup.start();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"remember=true, 30", "dns.port=0, 30", "dns.port=0 dns.ttl=5m, 300", "dns.port=0 remember=false, 30"})
+    void a_restarted_node_assumes_clients_while_its_earlier_answers_last(String settings, int seconds) {
+        try (LocalNode node = restarted(settings)) {
+            assertThat(drainWaitMillis(node)).isBetween(seconds * 1_000L - 500, seconds * 1_000L);
+            node.pass(ofSeconds(seconds - 2));
+            assertThat(drainWaitMillis(node)).isEqualTo(30_000);
+            node.pass(ofSeconds(2));
+            assertThat(drainWaitMillis(node)).isZero();
+
+            node.pass(ofSeconds(298));
+            assertThat(gaps(node)).containsExactly(GAP);
+            node.pass(ofSeconds(2));
+            assertThat(gaps(node)).isEmpty();
+        }
+    }
+
+    @Test
+    void the_commands_name_the_wait_and_the_gap() {
+        try (LocalNode node = restarted("remember=true")) {
+            node.register("SHOP", "a");
+
+            assertThat(CommandRun.at(node, "drain", "shop", "a").out()).contains("Wait another 30 s");
+            assertThat(CommandRun.at(node, "callers", "shop").out().lines())
+                    .containsExactly("No known client asks for SHOP by name.", GAP);
+        }
+    }
+
+    @Test
+    void a_new_cluster_assumes_clients_only_while_a_node_is_not_synchronized() {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
+            LocalNode a = cluster.node("a");
+            assertThat(drainWaitMillis(a)).isZero();
+            assertThat(gaps(a)).isEmpty();
+
+            cluster.node("b").state.mayBeRead(false);
+
+            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            assertThat(gaps(a)).containsExactly(GAP);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false"})
+    void a_running_node_reports_the_clients_of_a_peer_that_restarts(boolean remembers, boolean losesDisk)
+            throws IOException {
+        try (VirtualCluster cluster =
+                new VirtualCluster(folder, 2).set("remember=" + remembers).start()) {
+            LocalNode a = cluster.node("a");
+            cluster.time.pass(ofMinutes(6));
+            assertThat(drainWaitMillis(a)).isZero();
+
+            cluster.member("b").stop();
+            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            if (losesDisk) {
+                PrivateFile.delete(folder.resolve("b"));
+            }
+            cluster.start();
+
+            assertThat(drainWaitMillis(a)).isEqualTo(30_000);
+            assertThat(gaps(a)).containsExactly(GAP);
+            cluster.time.pass(ofSeconds(31));
+            assertThat(drainWaitMillis(a)).isZero();
+        }
+    }
+}
