@@ -12,7 +12,7 @@ import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.read.Query;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ public final class InProcess {
         if (++reads % READS_PER_TRIM == 0) {
             core.reader().trim();
         }
-        if (core.reader().read(query, GZIP) instanceof Answer.Whole whole) {
+        if (core.reader().eureka().read(query, GZIP) instanceof Answer.Whole whole) {
             return whole;
         }
         throw new IllegalStateException("a compressed answer is kept whole");

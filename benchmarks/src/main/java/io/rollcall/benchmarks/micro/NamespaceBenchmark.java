@@ -5,7 +5,7 @@ import io.rollcall.benchmarks.InProcess;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.registry.format.Answer;
-import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.read.Query;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;

@@ -27,8 +27,8 @@ import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.protocol.ProblemMapper;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.read.IdleRecompressor;
 import io.rollcall.server.registry.restart.RestartGrace;
-import io.rollcall.server.registry.view.IdleRecompressor;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
@@ -109,7 +109,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 (query, whenAll) -> peers().ask(query, whenAll),
                 watchLoop,
                 environment.random().nextLong());
-        recompressor = new IdleRecompressor(core.reader(), environment.loop("quiet-view"));
+        recompressor = new IdleRecompressor(core.reader().eureka(), environment.loop("quiet-view"));
         shortage = new HeapShortage(core.budget(), core.replica().shortfall());
         persistence = new Persistence(config, environment, core, entryLoop);
         tls = TlsFiles.open(config);

@@ -11,10 +11,11 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
+import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -35,6 +36,7 @@ public record RegistryCore(
         Replica replica,
         PersistentEntries entries,
         ViewPublisher publisher,
+        ComposedViews views,
         RegistryReader reader,
         WatchSource source,
         WatchHub watches,
@@ -79,8 +81,8 @@ public record RegistryCore(
     public static RegistryCore create(
             Config config, NodeId self, Inputs env, Predicate<Sender> trust, BooleanSupplier mayBeRead) {
         HeapBudget budget = new HeapBudget(env.heapBytes);
-        ViewPublisher publisher =
-                new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget, config.get(Keys.FALLBACK));
+        ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
+        ComposedViews views = ComposedViews.attach(publisher, config.get(Keys.FALLBACK));
         InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));
         budget.report(Share.HISTORY, history::bytes);
         PersistentEntries entries = new PersistentEntries(publisher, env.entryLoop, history);
@@ -95,7 +97,7 @@ public record RegistryCore(
                 entries);
         replica.onInstanceEvent(new ReplicaHistory(history, replica, entries::isPersistent));
         RegistryReader reader =
-                new RegistryReader(publisher, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
+                new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.
         publisher.changes().subscribe(key -> reader.pins().all().changed(env.entryLoop));
         budget.report(Share.REGISTRY, () -> replica.bytes() + entries.bytes());
@@ -111,12 +113,12 @@ public record RegistryCore(
                 trust,
                 history,
                 budget);
-        registry.permissions().protectCopies(publisher::isCopy);
-        WatchSource source = new WatchSource(publisher, reader.pins(), replica, entries, mayBeRead);
+        registry.permissions().protectCopies(views::isInRemote);
+        WatchSource source = new WatchSource(publisher, views, reader.pins(), replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
-        WatchHub watches =
-                new WatchHub(source, reader::entity, env.watchLoop, env.watchInterval, env.wall, config, callers);
-        return new RegistryCore(registry, replica, entries, publisher, reader, source, watches, budget);
+        WatchHub watches = new WatchHub(
+                source, reader.eureka()::entity, env.watchLoop, env.watchInterval, env.wall, config, callers);
+        return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, budget);
     }
 
     /** Without self-preservation, the instances of a silent node do not stay listed either. */

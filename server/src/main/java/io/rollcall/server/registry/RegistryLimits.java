@@ -13,7 +13,7 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.rollcall.replication.planted;
 
-import io.rollcall.server.registry.view.Query;
+import io.rollcall.server.registry.read.Query;
 
 final class UsesTheServer {
     Query upward = Query.ALL;

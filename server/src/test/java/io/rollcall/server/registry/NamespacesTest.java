@@ -112,13 +112,13 @@ class NamespacesTest {
         node.register("ORDERS", "o-1");
         ids("/eureka/apps");
         ids("/eureka/apps/delta");
-        long renderings = node.node.reader().renderings();
+        long renderings = node.node.reader().eureka().renderings();
 
         node.register(DEV.stored("ORDERS"), "o-2");
 
         assertThat(ids("/eureka/apps")).containsExactly("o-1");
         assertThat(ids("/eureka/apps/delta")).containsExactly("o-1");
-        assertThat(node.node.reader().renderings()).isEqualTo(renderings);
+        assertThat(node.node.reader().eureka().renderings()).isEqualTo(renderings);
     }
 
     @Test

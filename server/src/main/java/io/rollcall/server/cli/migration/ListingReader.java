@@ -10,7 +10,7 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.cli.remote.RegistryHttp;
-import io.rollcall.server.registry.view.Origin;
+import io.rollcall.server.registry.compose.Origin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

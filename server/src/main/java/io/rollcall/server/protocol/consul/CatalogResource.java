@@ -180,7 +180,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
     }
 
     private CatalogRequest asked(HttpRequestPacket request) {
-        return CatalogRequest.of(request, node.core().publisher()::isRemote);
+        return CatalogRequest.of(request, node.core().views()::isRemote);
     }
 
     private Reply answer(CatalogRequest asked, CatalogQuery query) {

@@ -11,8 +11,8 @@ import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.Query;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.Pollers;
 import jakarta.ws.rs.GET;
@@ -88,7 +88,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
     private Reply render(Query query, HttpRequestPacket request) {
         countPoll(request);
         Rendering rendering = Negotiation.list(request);
-        return Negotiation.reply(Objects.requireNonNull(reader.read(query, rendering)), rendering);
+        return Negotiation.reply(Objects.requireNonNull(reader.eureka().read(query, rendering)), rendering);
     }
 
     private Reply.@Nullable Whole cached(Query query, HttpRequestPacket request, int mostBytes) {

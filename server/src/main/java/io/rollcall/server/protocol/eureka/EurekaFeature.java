@@ -7,7 +7,7 @@ import io.rollcall.server.protocol.HttpCallers;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.eureka.servers.EurekaReplication;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.watch.CallerTable;
 import java.time.InstantSource;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;

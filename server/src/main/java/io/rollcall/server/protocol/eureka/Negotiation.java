@@ -6,8 +6,8 @@ import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.protocol.AcceptedTypes;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.Query;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -94,7 +94,7 @@ final class Negotiation {
             return null;
         }
         Rendering rendering = list(request);
-        return reader.ready(query, rendering) instanceof Answer.Whole whole && whole.length() <= mostBytes
+        return reader.eureka().ready(query, rendering) instanceof Answer.Whole whole && whole.length() <= mostBytes
                 ? reply(whole, rendering)
                 : null;
     }
@@ -102,7 +102,7 @@ final class Negotiation {
     /** Answers a query; 404 if its application does not exist. */
     static Response read(RegistryReader reader, Query query, HttpRequestPacket request) {
         Rendering rendering = list(request);
-        Answer answer = reader.read(query, rendering);
+        Answer answer = reader.eureka().read(query, rendering);
         if (answer == null) {
             return Response.status(404).build();
         }
@@ -118,7 +118,7 @@ final class Negotiation {
             return Response.status(404).build();
         }
         Rendering.Format format = instanceFormat(accept);
-        return response(status, reader.instance(held, format), format);
+        return response(status, reader.eureka().instance(held, format), format);
     }
 
     static Response response(int status, byte[] body, Rendering.Format format) {

@@ -21,7 +21,7 @@ import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -73,7 +73,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
             json.add(comma).add("{\"statusCode\":").add(result.status);
             LiveInstance newer = result.newer == null ? null : registry.registered(result.newer);
             if (newer != null) {
-                json.add(",\"responseEntity\":").add(reader.entity(newer));
+                json.add(",\"responseEntity\":").add(reader.eureka().entity(newer));
             }
             json.add('}');
             comma = ",";

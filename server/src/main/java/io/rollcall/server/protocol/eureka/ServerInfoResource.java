@@ -5,7 +5,7 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -17,6 +17,6 @@ public record ServerInfoResource(RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response overrides(@Context Namespace namespace) {
-        return Negotiation.response(200, reader.overrides(namespace), Rendering.Format.JSON);
+        return Negotiation.response(200, reader.eureka().overrides(namespace), Rendering.Format.JSON);
     }
 }

@@ -7,7 +7,7 @@ import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,12 +44,13 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
         page.gauge("registry_view_version", "Version of the list, which rises with each change")
                 .add(reader.version(Namespace.PUBLIC));
         page.counter("registry_renderings_total", "Answers that were rendered, because no current one was cached")
-                .add(reader.renderings());
+                .add(reader.eureka().renderings());
         Metric renderTimes = page.histogram(
                 "registry_render_seconds",
                 "Time to render an answer that was not cached, with its compression",
                 "format");
-        reader.renderTimes()
+        reader.eureka()
+                .renderTimes()
                 .forEach((format, times) -> renderTimes.add(times, format.name().toLowerCase(Locale.ROOT)));
         Metric byApplication = page.gauge(
                 "eureka_server_instances",

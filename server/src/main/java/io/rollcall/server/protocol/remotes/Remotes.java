@@ -12,8 +12,8 @@ import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.ServerReader;
-import io.rollcall.server.registry.view.Origin;
-import io.rollcall.server.registry.view.RemoteNamespace;
+import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.registry.compose.RemoteNamespace;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -32,7 +32,7 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
         List<RemoteLink> links = new ArrayList<>();
         for (Remote remote : remotes) {
             RemoteAccess access = RemoteAccess.open(remote, nacos);
-            RemoteNamespace namespace = node.core().publisher().remote(remote.name());
+            RemoteNamespace namespace = node.core().views().remote(remote.name());
             Loop loop = node.environment().loop("remote-" + remote.name());
             Copy copy = new Copy(loop, Remotes::isCopy, updates -> updates.forEach(each -> show(namespace, each)));
             node.budget().report(Share.COPIES, copy::bytes);

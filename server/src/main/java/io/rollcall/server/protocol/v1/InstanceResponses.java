@@ -15,7 +15,7 @@ import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -64,7 +64,7 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
                         .name(),
                 health == null ? null : health.name(),
                 registry.check(held.key()).map(InstanceResponses::check).orElse(null),
-                new POJONode(new RawValue(new String(reader.entity(held), StandardCharsets.UTF_8))));
+                new POJONode(new RawValue(new String(reader.eureka().entity(held), StandardCharsets.UTF_8))));
     }
 
     private static InstanceDocument.HealthCheck check(CheckState check) {

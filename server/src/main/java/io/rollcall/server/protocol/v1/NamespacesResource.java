@@ -8,7 +8,7 @@ import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.NamespacesDocument;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;

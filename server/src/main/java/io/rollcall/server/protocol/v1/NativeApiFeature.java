@@ -7,7 +7,7 @@ import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.v1.callers.CallersResource;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import java.time.InstantSource;
 import java.util.List;
 

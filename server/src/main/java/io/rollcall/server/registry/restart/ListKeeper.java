@@ -135,7 +135,7 @@ public final class ListKeeper {
     }
 
     private void changed(InstanceKey key) {
-        if (core.entries().isPersistent(key) || core.publisher().isCopy(key)) {
+        if (core.entries().isPersistent(key) || core.views().isInRemote(key)) {
             return;
         }
         synchronized (noting) {

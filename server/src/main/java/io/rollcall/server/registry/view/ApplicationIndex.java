@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Look-ups ignore the namespace of a name, so that an index can hold borrowed applications.
  */
-final class ApplicationIndex {
+public final class ApplicationIndex {
     private static final int ROWS = 256;
     private static final ApplicationView[] NONE = {};
 
-    static final ApplicationIndex EMPTY = new ApplicationIndex(
+    public static final ApplicationIndex EMPTY = new ApplicationIndex(
             Collections.nCopies(ROWS, NONE).toArray(ApplicationView[][]::new), StatusCounts.ZERO, 0);
 
     private final ApplicationView[][] rows;
@@ -37,11 +37,11 @@ final class ApplicationIndex {
     }
 
     /** The number of applications. */
-    int size() {
+    public int size() {
         return size;
     }
 
-    StatusCounts counts() {
+    public StatusCounts counts() {
         return counts;
     }
 
@@ -50,8 +50,7 @@ final class ApplicationIndex {
         return (hash ^ (hash >>> 8) ^ (hash >>> 16)) & (ROWS - 1);
     }
 
-    @Nullable
-    ApplicationView get(String name) {
+    public @Nullable ApplicationView get(String name) {
         String shown = Namespace.shown(name);
         for (ApplicationView application : rows[row(name)]) {
             if (application.shownName().equals(shown)) {
@@ -81,7 +80,7 @@ final class ApplicationIndex {
     }
 
     @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
-    ApplicationIndex replaced(
+    public ApplicationIndex replaced(
             Set<String> names, BiFunction<String, @Nullable ApplicationView, @Nullable ApplicationView> change) {
         ApplicationView[][] next = rows.clone();
         StatusCounts nextCounts = counts;
@@ -115,7 +114,7 @@ final class ApplicationIndex {
         return application == null ? StatusCounts.ZERO : application.counts();
     }
 
-    List<ApplicationView> all() {
+    public List<ApplicationView> all() {
         List<ApplicationView> all = new ArrayList<>();
         for (ApplicationView[] row : rows) {
             Collections.addAll(all, row);
@@ -124,12 +123,12 @@ final class ApplicationIndex {
     }
 
     /** The names without the namespace. */
-    List<String> names() {
+    public List<String> names() {
         return all().stream().map(ApplicationView::shownName).toList();
     }
 
     /** Whether both have the same objects in the same order. */
-    boolean hasSame(ApplicationIndex other) {
+    public boolean hasSame(ApplicationIndex other) {
         return Arrays.deepEquals(rows, other.rows);
     }
 }

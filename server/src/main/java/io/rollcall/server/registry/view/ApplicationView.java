@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One application as clients see it. Immutable. */
-final class ApplicationView {
+public final class ApplicationView {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -31,45 +31,44 @@ final class ApplicationView {
     }
 
     /** @param instances sorted by id; at least one */
-    static ApplicationView of(List<LiveInstance> instances) {
+    public static ApplicationView of(List<LiveInstance> instances) {
         Block first = new Block(instances.get(0));
         ApplicationView one = new ApplicationView(instances.get(0).key().app(), List.of(first), first.counts());
         return instances.size() == 1 ? one : one.with(instances);
     }
 
     /** The stored name, which includes the namespace. */
-    String name() {
+    public String name() {
         return name;
     }
 
     /** The instances, sorted by id; at least one block. */
-    List<Block> blocks() {
+    public List<Block> blocks() {
         return blocks;
     }
 
-    StatusCounts counts() {
+    public StatusCounts counts() {
         return counts;
     }
 
     /** Always the same object. */
-    synchronized List<Endpoint> endpoints(BlockCache cache) {
+    public synchronized List<Endpoint> endpoints(BlockCache cache) {
         if (endpoints == null) {
             endpoints = new Endpoints(blocks, counts.total(), cache);
         }
         return endpoints;
     }
 
-    @Nullable
-    LiveInstance get(String id) {
+    public @Nullable LiveInstance get(String id) {
         return blocks.get(place(id)).get(id);
     }
 
     @SuppressWarnings("ReferenceEquality") // blocks are immutable, so a change has a new identity
-    boolean has(Block block) {
+    public boolean has(Block block) {
         return blocks.get(place(block.firstId())) == block;
     }
 
-    List<LiveInstance> instances() {
+    public List<LiveInstance> instances() {
         List<LiveInstance> all = new ArrayList<>();
         blocks.forEach(block -> all.addAll(block.instances()));
         return all;
@@ -80,7 +79,7 @@ final class ApplicationView {
      *
      * @param changed sorted by id
      */
-    ApplicationView with(List<LiveInstance> changed) {
+    public ApplicationView with(List<LiveInstance> changed) {
         List<Block> next = new ArrayList<>(blocks);
         StatusCounts nextCounts = counts;
         // From the last block to the first, so that a split does not move the blocks that are still to change.
@@ -142,7 +141,7 @@ final class ApplicationView {
         return shownName;
     }
 
-    boolean hasUp() {
+    public boolean hasUp() {
         return counts.of(InstanceStatus.UP) > 0;
     }
 

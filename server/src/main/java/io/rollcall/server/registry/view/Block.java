@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Block {
     /** Maximum number of instances. Compressing 64 takes about a millisecond. */
-    static final int CAPACITY = 64;
+    public static final int CAPACITY = 64;
 
     /** Maximum size of the statements, unless there is only one. A block is rendered in memory. */
     static final int MAX_BYTES = 256 << 10;
@@ -32,7 +32,7 @@ public final class Block {
     private static final int ADDED_BYTES = 400;
 
     /** The JSON after the last instance of an application. */
-    static final byte[] APPLICATION_TAIL = EurekaJson.utf8("]}");
+    public static final byte[] APPLICATION_TAIL = EurekaJson.utf8("]}");
 
     private final LiveInstance[] sorted;
     private final StatusCounts counts;
@@ -74,19 +74,19 @@ public final class Block {
     }
 
     /** The approximate size of this block in full JSON. */
-    long jsonBytes() {
+    public long jsonBytes() {
         return bytes + (long) ADDED_BYTES * sorted.length;
     }
 
-    StatusCounts counts() {
+    public StatusCounts counts() {
         return counts;
     }
 
-    int size() {
+    public int size() {
         return sorted.length;
     }
 
-    String application() {
+    public String application() {
         return Namespace.shown(sorted[0].key().app());
     }
 
@@ -206,7 +206,7 @@ public final class Block {
      * @param before the preceding block in the same answer, or null for the first
      * @param begins whether this block is the first of its application
      */
-    Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, BlockCache kept) {
+    public Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, BlockCache kept) {
         if (before == null) {
             Deflated made = first;
             if (made == null) {
@@ -226,7 +226,7 @@ public final class Block {
         return made.piece;
     }
 
-    List<Endpoint> endpoints(BlockCache kept) {
+    public List<Endpoint> endpoints(BlockCache kept) {
         Parsed made = parsed;
         if (made == null) {
             List<Endpoint> endpoints = Stream.of(sorted).map(Endpoint::of).toList();
@@ -248,7 +248,7 @@ public final class Block {
     }
 
     /** The heap of this block and its forms. */
-    long bytesWithoutInstances() {
+    public long bytesWithoutInstances() {
         return BlockCache.OVERHEAD_BYTES + 4L * sorted.length + cachedBytes();
     }
 
@@ -265,7 +265,7 @@ public final class Block {
         return Deflated.of(json.array(), from, json.length());
     }
 
-    void write(JsonBytes json, boolean isFirst, boolean begins, InstanceJson instances) {
+    public void write(JsonBytes json, boolean isFirst, boolean begins, InstanceJson instances) {
         if (begins && !isFirst) {
             json.add(APPLICATION_TAIL).add(',');
         }

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
  * Limits the compressed and parsed forms that {@link Block}s keep. A block does not notice when it leaves the view, so the total
  * also contains replaced blocks until {@link #trim} counts again. Thread-safe.
  */
-final class BlockCache {
+public final class BlockCache {
     /** A form's objects, apart from its bytes. */
-    static final int OVERHEAD_BYTES = 120;
+    public static final int OVERHEAD_BYTES = 120;
 
     /** Calls of {@link #trim} after which it counts again, although the limit is far. */
     private static final int COUNT_INTERVAL = 30;
@@ -33,12 +33,12 @@ final class BlockCache {
         return true;
     }
 
-    long bytes() {
+    public long bytes() {
         return bytes.get();
     }
 
     /** Sets the limit, and discards the forms of the views that exceed it. Those of the full list stay longest. */
-    synchronized void trim(Supplier<Collection<RegistryView>> views, long newMaxBytes) {
+    public synchronized void trim(Supplier<Collection<RegistryView>> views, long newMaxBytes) {
         maxBytes = newMaxBytes;
         long before = bytes.get();
         if (++trims % COUNT_INTERVAL != 0 && before <= newMaxBytes / 4 * 3) {

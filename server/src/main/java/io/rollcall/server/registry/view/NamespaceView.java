@@ -6,7 +6,6 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.view.changes.Outages;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last {@link RegistryView} of one namespace, and the changes that it lacks. {@link ViewPublisher} owns it and
+ * The last {@link RegistryView} of one namespace, and the changes that it lacks. {@link ViewTable} owns it and
  * guards all of it but {@link #ready}.
  */
 final class NamespaceView {
@@ -37,14 +36,11 @@ final class NamespaceView {
 
     private final @Nullable LongSupplier flipClock;
 
-    private final @Nullable Outages outages;
+    private final Composition composition;
 
-    /**
-     * @param flipClock in nanoseconds; null if the namespace neither lends nor borrows
-     * @param outages null unless it borrows
-     */
-    NamespaceView(HeapBudget budget, @Nullable LongSupplier flipClock, @Nullable Outages outages) {
-        this.outages = outages;
+    /** @param flipClock in nanoseconds; null if the namespace neither lends nor borrows */
+    NamespaceView(HeapBudget budget, @Nullable LongSupplier flipClock, Composition composition) {
+        this.composition = composition;
         this.flipClock = flipClock;
         this.budget = budget;
     }
@@ -55,7 +51,6 @@ final class NamespaceView {
         return ready;
     }
 
-    /** False if readers cannot have seen this instance, so that its removal is no change. */
     boolean mayShow(InstanceKey key) {
         return pending.containsKey(key) || last.applications().get(key.app()) != null;
     }
@@ -95,9 +90,7 @@ final class NamespaceView {
     private void noteFlips(ApplicationIndex before, long now) {
         for (InstanceKey key : pending.keySet()) {
             boolean hasUp = hasUp(last.applications(), key.app());
-            if (outages != null) {
-                outages.note(key.app(), hasUp, now);
-            }
+            composition.applicationChanged(key.app(), hasUp, now);
             if (hasUp(before, key.app()) != hasUp) {
                 flips.put(Namespace.shown(key.app()), now);
             }

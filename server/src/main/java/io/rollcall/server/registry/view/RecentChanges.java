@@ -15,7 +15,7 @@ import java.util.Set;
  *
  * @param gone removed instances; none of them is also in {@code shown}
  */
-record RecentChanges(ApplicationIndex gone, ApplicationIndex shown) {
+public record RecentChanges(ApplicationIndex gone, ApplicationIndex shown) {
     static final RecentChanges NONE = new RecentChanges(ApplicationIndex.EMPTY, ApplicationIndex.EMPTY);
 
     /**
@@ -46,7 +46,7 @@ record RecentChanges(ApplicationIndex gone, ApplicationIndex shown) {
      * <p>The keys include the namespace, so the two sides of a switch are separate applications in the delta. After the
      * removal of its last instance, Netflix's client adopts the delta's application as a whole, also removed instances.
      */
-    Map<String, List<Block>> blocks() {
+    public Map<String, List<Block>> blocks() {
         Map<String, List<Block>> blocks = new LinkedHashMap<>();
         for (ApplicationIndex index : List.of(gone, shown)) {
             for (ApplicationView application : index.all()) {

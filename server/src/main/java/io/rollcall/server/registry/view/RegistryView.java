@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version rises with each change and each expiry of recent changes
  * @param flipped the applications, without the namespace, that recently gained their first or lost their last instance
- *     that is UP. Only {@link Borrowing} needs them, so the set is empty in a namespace that neither lends nor borrows.
+ *     that is UP. Only fallbacks need them, so the set is empty in a namespace that neither lends nor borrows.
  */
 public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent, Set<String> flipped) {
-    static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE, Set.of());
+    public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE, Set.of());
 
     RegistryView with(ChangeBatch batch) {
         ApplicationIndex next = applications
@@ -69,8 +69,7 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
                 .toList();
     }
 
-    @Nullable
-    LiveInstance firstWithId(String id) {
+    public @Nullable LiveInstance firstWithId(String id) {
         for (ApplicationView application : applications.all()) {
             LiveInstance found = application.get(id);
             if (found != null) {
@@ -80,7 +79,7 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
         return null;
     }
 
-    List<List<Block>> matching(Predicate<LiveInstance> wanted) {
+    public List<List<Block>> matching(Predicate<LiveInstance> wanted) {
         return applications.all().stream()
                 .map(application -> application.blocks().stream()
                         .flatMap(block -> Stream.ofNullable(block.only(wanted)))

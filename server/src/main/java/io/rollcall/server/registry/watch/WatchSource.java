@@ -5,9 +5,10 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.replication.replica.Replica;
+import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.read.ViewPins;
 import io.rollcall.server.registry.view.RegistryView;
-import io.rollcall.server.registry.view.ViewPins;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  */
 public final class WatchSource {
     private final ViewPublisher publisher;
+    private final ComposedViews composed;
     private final ViewPins pins;
     private final Replica replica;
     private final PersistentEntries entries;
@@ -40,11 +42,13 @@ public final class WatchSource {
     /** @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before */
     public WatchSource(
             ViewPublisher publisher,
+            ComposedViews composed,
             ViewPins pins,
             Replica replica,
             PersistentEntries entries,
             BooleanSupplier mayBeRead) {
         this.publisher = publisher;
+        this.composed = composed;
         this.pins = pins;
         this.replica = replica;
         this.entries = entries;
@@ -74,7 +78,7 @@ public final class WatchSource {
 
     /** Whether watchers of one namespace may see instances of another. */
     boolean shows(Namespace watched, Namespace origin) {
-        return publisher.fallbacks().shows(watched, origin);
+        return composed.fallbacks().shows(watched, origin);
     }
 
     String node() {
@@ -99,10 +103,10 @@ public final class WatchSource {
             // Last, so that a failure above does not lose the changed keys.
             publisher.locked(() -> {
                 Map<Namespace, RegistryView> views =
-                        watched.stream().collect(Collectors.toMap(name -> name, publisher::current));
+                        watched.stream().collect(Collectors.toMap(name -> name, composed::current));
                 Map<Namespace, List<Namespace>> derived = watched.stream()
-                        .filter(publisher::isDerived)
-                        .collect(Collectors.toMap(name -> name, publisher.fallbacks()::of));
+                        .filter(composed::isDerived)
+                        .collect(Collectors.toMap(name -> name, composed.fallbacks()::of));
                 captured[0] = new Round(
                         number, changedKeys, views, derived, pins, position, entries.seq(), minute, changedAt);
                 changedKeys = new HashMap<>();

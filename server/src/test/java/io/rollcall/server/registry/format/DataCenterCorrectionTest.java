@@ -15,8 +15,8 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.view.Query;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.nio.charset.StandardCharsets;
@@ -73,9 +73,9 @@ class DataCenterCorrectionTest {
                 }
             }
         }
-        assertRight(reader.entity(shown));
-        assertRight(reader.instance(shown, Rendering.Format.JSON));
-        assertRight(reader.instance(shown, Rendering.Format.XML));
+        assertRight(reader.eureka().entity(shown));
+        assertRight(reader.eureka().instance(shown, Rendering.Format.JSON));
+        assertRight(reader.eureka().instance(shown, Rendering.Format.XML));
     }
 
     private static void assertRight(byte[] answer) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.ArrayList;
 import java.util.List;

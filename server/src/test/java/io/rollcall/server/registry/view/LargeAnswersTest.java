@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -70,7 +73,7 @@ class LargeAnswersTest {
         fillTheRegistryShare();
 
         for (Query query : List.of(Query.ALL, Query.DELTA, new Query.OneApplication("APP0"))) {
-            assertThat(reader.read(query, rendering)).isNotNull().isNotInstanceOf(Answer.Whole.class);
+            assertThat(reader.eureka().read(query, rendering)).isNotNull().isNotInstanceOf(Answer.Whole.class);
             assertThat(plain(reader, query, rendering)).isEqualTo(plain(ViewFixtures.reader(roomy), query, rendering));
         }
         reader.trim();
@@ -80,13 +83,13 @@ class LargeAnswersTest {
     @Test
     void caches_shrink_when_the_registry_grows() {
         LARGE.forEach(publisher::changed);
-        assertThat(reader.read(Query.ALL, GZIP)).isInstanceOf(Answer.Whole.class);
+        assertThat(reader.eureka().read(Query.ALL, GZIP)).isInstanceOf(Answer.Whole.class);
         reader.trim();
         assertThat(budget.used(Share.CACHED_ANSWERS)).isGreaterThan(1_600_000);
 
         fillTheRegistryShare();
 
-        assertThat(reader.ready(Query.ALL, GZIP)).isNull();
+        assertThat(reader.eureka().ready(Query.ALL, GZIP)).isNull();
         assertThat(budget.room(Share.CACHED_ANSWERS)).isNotNegative();
         assertThat(blocks().mapToLong(Block::cachedBytes).sum()).isLessThan(budget.capacity(Share.CACHED_ANSWERS));
     }
@@ -100,6 +103,7 @@ class LargeAnswersTest {
     }
 
     private Stream<Block> blocks() {
-        return publisher.current().applications().all().stream().flatMap(application -> application.blocks().stream());
+        return publisher.own(Namespace.PUBLIC).applications().all().stream()
+                .flatMap(application -> application.blocks().stream());
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.view.changes.ChangeTimes;
@@ -77,7 +78,8 @@ class RecentChangesTest {
                 if (random.nextInt(500) == 0) {
                     publisher.expireChanges();
                     plain.removeIf(each -> each.at < now.get() - RETENTION);
-                    List<LiveInstance> listed = listed(publisher.current().recent());
+                    List<LiveInstance> listed =
+                            listed(publisher.own(Namespace.PUBLIC).recent());
                     assertThat(last(listed)).as("seed %d, step %d", seed, step).isEqualTo(expected(plain));
                     assertThat(listed).hasSize(expected(plain).size());
                 }
@@ -94,13 +96,13 @@ class RecentChangesTest {
             publisher.changed(change(i, i));
         }
         now.set(RETENTION + 1);
-        RegistryView before = publisher.current();
+        RegistryView before = publisher.own(Namespace.PUBLIC);
         publisher.expireChanges();
-        assertThat(publisher.current()).isSameAs(before);
+        assertThat(publisher.own(Namespace.PUBLIC)).isSameAs(before);
 
         now.set(RETENTION + 2);
         publisher.expireChanges();
-        assertThat(listed(publisher.current().recent())).hasSize(1);
+        assertThat(listed(publisher.own(Namespace.PUBLIC).recent())).hasSize(1);
         assertThat(listed(before.recent())).as("an older view is unchanged").hasSize(20_000);
     }
 

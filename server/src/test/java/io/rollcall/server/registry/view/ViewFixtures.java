@@ -18,9 +18,13 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
+import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.TestProcess;
@@ -38,19 +42,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /** Creates instances and reads answers as clients do. */
 public final class ViewFixtures {
-    static final Rendering PLAIN = new Rendering(Rendering.Format.JSON, false, false);
-    static final Rendering GZIP = new Rendering(Rendering.Format.JSON, false, true);
+    public static final Rendering PLAIN = new Rendering(Rendering.Format.JSON, false, false);
+    public static final Rendering GZIP = new Rendering(Rendering.Format.JSON, false, true);
 
     private static final LeaseBook LEASES = new LeaseBook(Duration.ofMinutes(10), false);
 
     private ViewFixtures() {}
 
-    static RandomGenerator seeded(long seed) {
+    public static RandomGenerator seeded(long seed) {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
@@ -58,7 +63,7 @@ public final class ViewFixtures {
         return shown(app, id, status, ActionType.ADDED, 1);
     }
 
-    static LiveInstance shown(String app, String id, InstanceStatus status, ActionType action, long updated) {
+    public static LiveInstance shown(String app, String id, InstanceStatus status, ActionType action, long updated) {
         InstanceKey key = new InstanceKey(app, id);
         Instance instance = Instance.of(app, id, "host-" + id, "10.0.0.1", new Port(8080, true))
                 .withMetadata(Map.of("updated", Long.toString(updated)))
@@ -82,14 +87,14 @@ public final class ViewFixtures {
     }
 
     /** Publishes instances with ascending ids in the given number of applications. */
-    static void fill(ViewPublisher publisher, int applications, int instances) {
+    public static void fill(ViewPublisher publisher, int applications, int instances) {
         for (int i = 0; i < instances; i++) {
             publisher.changed(shown("APP" + i % applications, String.format("%05d", i), InstanceStatus.UP));
         }
     }
 
     /** Runs a program and returns its output. Aborts the test if the program is not installed. */
-    static String run(String... command) {
+    public static String run(String... command) {
         try {
             return TestProcess.run(Eventually.PATIENCE, List.of(command));
         } catch (UncheckedIOException missing) {
@@ -98,7 +103,7 @@ public final class ViewFixtures {
     }
 
     /** Runs a task in several threads that start together, and returns their results. */
-    static <T> List<T> inParallel(int threads, IntFunction<T> task) {
+    public static <T> List<T> inParallel(int threads, IntFunction<T> task) {
         Phaser start = new Phaser(threads);
         List<CompletableFuture<T>> results = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
@@ -123,17 +128,23 @@ public final class ViewFixtures {
     }
 
     public static RegistryReader reader(ViewPublisher publisher) {
-        return new RegistryReader(publisher, lease -> 7, 64 << 20);
+        return reader(publisher, lease -> 7, 64 << 20);
+    }
+
+    public static RegistryReader reader(
+            ViewPublisher publisher, ToLongFunction<Lease> renewedAtMillis, long cacheBytes) {
+        return new RegistryReader(
+                publisher, ComposedViews.attach(publisher, Fallbacks.NONE), renewedAtMillis, cacheBytes);
     }
 
     /** The uncompressed bytes of an answer. */
     public static byte[] plain(RegistryReader reader, Query query, Rendering rendering) {
-        byte[] sent = bytes(Objects.requireNonNull(reader.read(query, rendering), "no answer"));
+        byte[] sent = bytes(Objects.requireNonNull(reader.eureka().read(query, rendering), "no answer"));
         return rendering.gzip() ? Gzip.unpack(sent) : sent;
     }
 
     /** The bytes of an answer as they are sent. */
-    static byte[] bytes(Answer answer) {
+    public static byte[] bytes(Answer answer) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             answer.writeTo(out);
@@ -143,12 +154,12 @@ public final class ViewFixtures {
         return out.toByteArray();
     }
 
-    static Applications read(RegistryReader reader, Query query, Rendering rendering) {
+    public static Applications read(RegistryReader reader, Query query, Rendering rendering) {
         return EurekaJson.readApplications(new ByteArrayInputStream(plain(reader, query, rendering)));
     }
 
     /** All instances of an answer by key. */
-    static Map<InstanceKey, RegisteredInstance> byKey(Applications answer) {
+    public static Map<InstanceKey, RegisteredInstance> byKey(Applications answer) {
         TreeMap<InstanceKey, RegisteredInstance> byKey = new TreeMap<>();
         for (Application application : answer.applications()) {
             for (RegisteredInstance instance : application.instances()) {
@@ -161,7 +172,7 @@ public final class ViewFixtures {
     }
 
     /** Applies a delta as Eureka's clients do. */
-    static Map<InstanceKey, RegisteredInstance> applied(
+    public static Map<InstanceKey, RegisteredInstance> applied(
             Applications delta, Map<InstanceKey, RegisteredInstance> older) {
         TreeMap<InstanceKey, RegisteredInstance> newer = new TreeMap<>(older);
         byKey(delta).forEach((key, instance) -> {
@@ -174,7 +185,7 @@ public final class ViewFixtures {
         return newer;
     }
 
-    static String hash(Map<InstanceKey, RegisteredInstance> instances) {
+    public static String hash(Map<InstanceKey, RegisteredInstance> instances) {
         return StatusCounts.of(
                         instances.values().stream().map(each -> each.instance().status()))
                 .appsHashCode();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.registry.view.RemoteNamespace;
+import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class BorrowedWatchTest {
     private final WatchRig rig = new WatchRig(1L << 30, "public=west");
-    private final RemoteNamespace west = rig.publisher.remote(new Namespace("west"));
+    private final RemoteNamespace west = rig.views.remote(new Namespace("west"));
 
     @BeforeEach
     void copy() {

@@ -43,7 +43,7 @@ class WatchHubTest {
         WatchRig small = new WatchRig(32 << 20);
         registerLarge(small, "x");
         ScriptedConnection stream = small.settledStream();
-        WeakReference<Object> oldView = new WeakReference<>(small.publisher.current());
+        WeakReference<Object> oldView = new WeakReference<>(small.views.current(Namespace.PUBLIC));
         stream.written.clear();
 
         small.mayBeRead = false;

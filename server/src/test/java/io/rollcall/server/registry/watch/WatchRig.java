@@ -9,8 +9,8 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.ManualLoop;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ final class WatchRig {
     final ManualLoop loop = new ManualLoop();
     final WatchHub hub;
     final Replica replica;
-    final ViewPublisher publisher;
+    final ComposedViews views;
     final PersistentEntries entries;
     Function<LiveInstance, byte[]> json =
             shown -> utf8("{\"id\":\"" + shown.key().id() + "\"}");
@@ -53,7 +53,7 @@ final class WatchRig {
                 caller -> true,
                 () -> mayBeRead);
         replica = core.replica();
-        publisher = core.publisher();
+        views = core.views();
         entries = core.entries();
         // A hub of its own, because the tests decide how an instance is rendered.
         hub = new WatchHub(

@@ -89,7 +89,7 @@ public final class EurekaReplication implements Feature.Part {
                         environment,
                         loop,
                         trusted.map(TrustedFile::context),
-                        node.reader()::entity,
+                        node.reader().eureka()::entity,
                         credentials,
                         ownAddress(bind))),
                 loop,

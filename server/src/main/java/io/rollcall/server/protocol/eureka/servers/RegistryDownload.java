@@ -11,7 +11,7 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaTransport.RegistryCopy;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.http.outgoing.Received;
-import io.rollcall.server.registry.view.Origin;
+import io.rollcall.server.registry.compose.Origin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

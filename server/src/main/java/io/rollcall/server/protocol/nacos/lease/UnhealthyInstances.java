@@ -8,7 +8,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.protocol.Peers;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.view.RegistryReader;
+import io.rollcall.server.registry.read.RegistryReader;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

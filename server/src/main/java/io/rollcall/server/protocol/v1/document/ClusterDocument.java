@@ -5,7 +5,7 @@ import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.ConfigClient;
 import io.rollcall.server.protocol.RemoteReport;
-import io.rollcall.server.registry.view.changes.FailedOver;
+import io.rollcall.server.registry.compose.FailedOver;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.Finding;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.v1.why.Borrowed;
-import io.rollcall.server.registry.view.changes.FailedOver;
+import io.rollcall.server.registry.compose.FailedOver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -277,7 +277,7 @@ final class LocalAnswers {
                 new InstanceReport(registry, question.showsAuthors()).of(instance));
         ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
         List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, now);
-        if (node.core().publisher().isDerived(question.scope())) {
+        if (node.core().views().isDerived(question.scope())) {
             ClusterDocument cluster = new ClusterResource(node).document(null);
             story = joined(story, Borrowed.story(key.app(), Borrowed.origin(facts.listed()), cluster));
         }

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static io.rollcall.server.registry.view.ViewFixtures.inParallel;
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
@@ -16,6 +16,8 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Instances;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,10 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.read.Query;
+import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,9 +30,9 @@ class BorrowingTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final HeapBudget budget = new HeapBudget(1L << 30);
-    private final ViewPublisher publisher =
-            new ViewPublisher(nanos::get, Duration.ofMinutes(3), budget, Fallbacks.parse("public=west dev; dev-*=dev"));
-    private final RegistryReader reader = ViewFixtures.reader(publisher);
+    private final ViewPublisher publisher = new ViewPublisher(nanos::get, Duration.ofMinutes(3), budget);
+    private final ComposedViews views = ComposedViews.attach(publisher, Fallbacks.parse("public=west dev; dev-*=dev"));
+    private final RegistryReader reader = new RegistryReader(publisher, views, lease -> 7, 64 << 20);
 
     private void change(InstanceKey key, InstanceStatus status, ActionType action) {
         publisher.changed(ViewFixtures.shown(key.app(), key.id(), status, action, 1));
@@ -102,7 +106,7 @@ class BorrowingTest {
         change(new InstanceKey("DEV/ORDERS", "a"), InstanceStatus.UP, ActionType.ADDED);
         change(cart.key("CART", "laptop"), InstanceStatus.UP, ActionType.ADDED);
 
-        assertThat(publisher.current(new Namespace("dev-1"))).isSameAs(publisher.current(new Namespace("dev-2")));
+        assertThat(views.current(new Namespace("dev-1"))).isSameAs(views.current(new Namespace("dev-2")));
         assertThat(reader.source(cart, "orders")).isNotNull().isSameAs(reader.source(new Namespace("dev-1"), "orders"));
         assertThat(reader.applications(cart)).containsExactly("CART", "ORDERS");
         assertThat(reader.own().instances(cart.stored("orders"))).isEmpty();

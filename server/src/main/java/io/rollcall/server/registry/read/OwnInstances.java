@@ -1,9 +1,11 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.PinnedList;
+import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

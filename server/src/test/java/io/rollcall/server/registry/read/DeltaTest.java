@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
@@ -17,9 +17,11 @@ import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,6 +202,7 @@ class DeltaTest {
             }
             return writer;
         });
-        assertThat(publisher.current().applications().counts().total()).isEqualTo(2 * changes);
+        assertThat(publisher.own(Namespace.PUBLIC).applications().counts().total())
+                .isEqualTo(2 * changes);
     }
 }

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
@@ -19,6 +19,8 @@ import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.format.WholeDocuments;
 import io.rollcall.server.registry.health.OddServer;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Gzip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -83,7 +85,7 @@ class GzipAssemblyTest {
         RandomGenerator random = seeded(11);
         ViewPublisher publisher = ViewFixtures.publisher();
         // Every instance has a new renewal time each time it is written.
-        RegistryReader reader = new RegistryReader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
+        RegistryReader reader = reader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
         for (int step = 0; step < 500 * Integer.getInteger("repeat", 1); step++) {
             LiveInstance shown = shown(
                     "APP" + random.nextInt(2),
@@ -94,10 +96,10 @@ class GzipAssemblyTest {
             publisher.changed(random.nextInt(4) == 0 ? shown.deleted(step) : shown);
             List<Query> queries = List.of(
                     Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()));
-            queries.forEach(each -> reader.read(each, GZIP));
+            queries.forEach(each -> reader.eureka().read(each, GZIP));
             // Each step compresses all three, but comparing takes much longer.
             Query query = queries.get(step % queries.size());
-            if (reader.read(query, GZIP) != null) {
+            if (reader.eureka().read(query, GZIP) != null) {
                 assertThat(unrenewed(reader, query, GZIP))
                         .as("step %d, %s", step, query)
                         .isEqualTo(unrenewed(reader, query, PLAIN));
@@ -170,7 +172,7 @@ class GzipAssemblyTest {
     }
 
     private Path compressed() throws IOException {
-        Answer answer = Objects.requireNonNull(registryOf(150).read(Query.ALL, GZIP));
+        Answer answer = Objects.requireNonNull(registryOf(150).eureka().read(Query.ALL, GZIP));
         return Files.write(directory.resolve("answer.gz"), ViewFixtures.bytes(answer));
     }
 

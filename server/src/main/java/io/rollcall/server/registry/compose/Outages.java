@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view.changes;
+package io.rollcall.server.registry.compose;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 /**
  * Since when applications have had no instance of their own that is UP. That tells a failover from an application that
- * has always run elsewhere. Not thread-safe; owned by the publisher.
+ * has always run elsewhere. Thread-safe.
  */
 public final class Outages {
     /** An application without instances counts as removed on purpose after this time. */
@@ -24,7 +24,7 @@ public final class Outages {
     private long characters;
 
     /** Notes the state of an application after a change. The oldest outages give way at the limits. */
-    public void note(String application, boolean hasUp, long nanos) {
+    public synchronized void note(String application, boolean hasUp, long nanos) {
         if (hasUp) {
             forget(application);
         } else if (sinceNanos.putIfAbsent(application, nanos) == null) {
@@ -41,11 +41,19 @@ public final class Outages {
         }
     }
 
-    /** Returns the length of each outage by stored name, oldest first. */
+    private synchronized Map<String, Long> starts() {
+        return new LinkedHashMap<>(sinceNanos);
+    }
+
+    /**
+     * Returns the length of each outage by stored name, oldest first.
+     *
+     * @param hasInstances runs without the lock of this object, so it may take the publisher's
+     */
     public Map<String, Duration> current(long nanos, Predicate<String> hasInstances) {
         Map<String, Duration> lengths = new LinkedHashMap<>();
-        sinceNanos.forEach((application, since) -> {
-            Duration length = Duration.ofNanos(nanos - since);
+        starts().forEach((application, since) -> {
+            Duration length = Duration.ofNanos(Math.max(0, nanos - since));
             if (length.compareTo(KEPT) < 0 || hasInstances.test(application)) {
                 lengths.put(application, length);
             }

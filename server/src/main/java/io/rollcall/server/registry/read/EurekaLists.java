@@ -1,19 +1,16 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.OutsideHeap;
-import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.format.EurekaXml;
@@ -21,41 +18,35 @@ import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.changes.ChangeFeed;
-import io.rollcall.server.registry.view.changes.FailedOver;
+import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.WeakReference;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.ToLongBiFunction;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers all reads of the registry. A namespace's answers include the applications that it borrows. An answer is rendered
- * once for each view, query and format, and cached until its source is replaced, so it is never stale. An answer for which
- * the heap budget has no room is rendered while it is sent. Thread-safe.
+ * Renders lists and instances in Eureka's formats. An answer is rendered once for each view, query and format, and cached
+ * until its source is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it
+ * is sent. Thread-safe.
  */
-public final class RegistryReader {
+public final class EurekaLists {
     private final ViewPublisher publisher;
+    private final ComposedViews views;
     private final InstanceJson instances;
-    private final ViewPins pins;
-    private final OwnInstances own;
-    private final RegionUnions unions;
     private final AnswerRenderer renderer;
     private final Cache<Key, Rendered> answers;
     private final AnswerCollector collector;
     private final HeapBudget budget;
     private final long cacheBytes;
     private final AtomicLong usedBytes = new AtomicLong();
-    private final List<DerivedCache<?, ?>> derivedCaches = new CopyOnWriteArrayList<>();
     private final OutsideHeap outsideHeap = new OutsideHeap();
     private final Map<Rendering.Format, TimeHistogram> renderTimes = new EnumMap<>(Rendering.Format.class);
 
@@ -74,20 +65,19 @@ public final class RegistryReader {
         }
     }
 
-    /**
-     * @param renewedAtMillis time of a lease's last renewal in milliseconds since the epoch, by this node's clock
-     * @param cacheBytes limit of the cached answers, which the publisher's heap budget may lower
-     */
-    public RegistryReader(ViewPublisher publisher, ToLongFunction<Lease> renewedAtMillis, long cacheBytes) {
+    EurekaLists(
+            ViewPublisher publisher,
+            ComposedViews views,
+            InstanceJson instances,
+            AnswerRenderer renderer,
+            long cacheBytes) {
         this.publisher = publisher;
-        this.instances = new InstanceJson(renewedAtMillis);
+        this.views = views;
+        this.instances = instances;
+        this.renderer = renderer;
+        this.cacheBytes = cacheBytes;
         this.budget = publisher.budget();
         this.collector = new AnswerCollector(budget);
-        this.cacheBytes = cacheBytes;
-        this.unions = new RegionUnions(publisher);
-        this.pins = new ViewPins(publisher);
-        this.own = new OwnInstances(publisher, pins);
-        this.renderer = new AnswerRenderer(instances, pins);
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
         }
@@ -96,17 +86,12 @@ public final class RegistryReader {
                 .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.answer))
                 .build();
         budget.report(Share.CACHED_ANSWERS, usedBytes::get);
-        trim();
     }
 
-    /** Fits the caches and the pins to the room that the heap budget has for them now. Must be called regularly. */
-    public void trim() {
-        unions.trim();
-        pins.all().count();
-        derivedCaches.forEach(DerivedCache::trim);
-        // The room that all other users of the share leave.
+    /** Fits the answers and the forms of blocks to the room that all other users of their share leave. */
+    void trim() {
         long capacity = budget.room(Share.CACHED_ANSWERS) + usedBytes.get();
-        long blocks = renderer.trim(publisher::stored, capacity);
+        long blocks = renderer.trim(views::stored, capacity);
         var eviction = answers.policy().eviction().orElseThrow();
         eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
         usedBytes.set(blocks + eviction.weightedSize().orElseThrow());
@@ -186,9 +171,9 @@ public final class RegistryReader {
 
     private RegistryView view(Query query) {
         if (query instanceof Query.WithRegions with) {
-            return unions.view(with.namespace(), with.regions());
+            return views.withRegions(with.namespace(), with.regions());
         }
-        return query instanceof Query.Own ? publisher.own(query.namespace()) : publisher.current(query.namespace());
+        return query instanceof Query.Own ? publisher.own(query.namespace()) : views.current(query.namespace());
     }
 
     /** Returns the part of the view that an answer depends on. The answer changes only if this object is replaced. */
@@ -201,7 +186,7 @@ public final class RegistryReader {
 
     /** Every change replaces this object. */
     ApplicationIndex applications() {
-        return publisher.current().applications();
+        return views.current(Namespace.PUBLIC).applications();
     }
 
     /**
@@ -235,139 +220,6 @@ public final class RegistryReader {
         return renderTimes.values().stream().mapToLong(TimeHistogram::count).sum();
     }
 
-    public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {
-        return publisher.current(namespace).firstWithId(id);
-    }
-
-    public OwnInstances own() {
-        return own;
-    }
-
-    /**
-     * The instances of an application, given by its stored name, sorted by id; empty if it has none. Borrowed ones have the
-     * keys of their origin, which must not be used for a write.
-     */
-    public List<LiveInstance> instances(String application) {
-        return publisher.current(Namespace.ofStored(application)).instances(application);
-    }
-
-    /** The stored name of an application at its origin. It differs from the given one if the application is borrowed. */
-    public String nameAtOrigin(String application) {
-        ApplicationView view = index(Namespace.ofStored(application)).get(application);
-        return view == null ? application : view.name();
-    }
-
-    /** The instance that a namespace lists under a stored key, if the namespace borrows or is that of a remote. */
-    public @Nullable LiveInstance fromElsewhere(InstanceKey key) {
-        Namespace namespace = Namespace.of(key);
-        return publisher.isDerived(namespace) ? publisher.current(namespace).get(key) : null;
-    }
-
-    /** The namespaces that show the copies of a remote, sorted. */
-    public List<Namespace> remotes() {
-        return publisher.remotes();
-    }
-
-    public List<FailedOver> failovers() {
-        return publisher.failovers();
-    }
-
-    public Fallbacks fallbacks() {
-        return publisher.fallbacks();
-    }
-
-    public ChangeFeed changes() {
-        return publisher.changes();
-    }
-
-    /** The sorted names of a namespace's applications, in upper case and without the namespace. */
-    public List<String> applications(Namespace namespace) {
-        return index(namespace).names().stream().sorted().toList();
-    }
-
-    /**
-     * The instances of an application in any status, sorted by id; empty if it does not exist. The result is the same
-     * object until the application changes, so callers can cache by its identity. It parses a few instances at a time
-     * while it is iterated, and must not be kept while a client is awaited. A caller that collects something for each
-     * instance needs a {@link #grant} first.
-     *
-     * @param application in any letter case
-     */
-    public List<Endpoint> endpoints(Namespace namespace, String application) {
-        ApplicationView view = application(namespace, application);
-        return view == null ? List.of() : renderer.endpoints(view);
-    }
-
-    /** Code that writes an endpoint. */
-    @FunctionalInterface
-    public interface EndpointWriter {
-        void write(Endpoint endpoint) throws IOException;
-    }
-
-    /** Passes the {@link #endpoints} to a writer that may wait for its client. */
-    public void writeEndpoints(Namespace namespace, String application, EndpointWriter writer) throws IOException {
-        PinnedList<Block> blocks = pins.ofBlocks(blocks(namespace, application));
-        blocks.whilePinned(() -> {
-            for (Block block : blocks) {
-                for (Endpoint endpoint : renderer.endpoints(block)) {
-                    writer.write(endpoint);
-                }
-            }
-        });
-    }
-
-    /** The instances of an application, sorted by id, for a read that may wait for its client. */
-    public PinnedList<LiveInstance> pinnedInstances(Namespace namespace, String application) {
-        ApplicationView view = application(namespace, application);
-        return pins.of(view == null ? List.of() : view.instances(), shown -> shown);
-    }
-
-    private List<Block> blocks(Namespace namespace, String application) {
-        ApplicationView view = application(namespace, application);
-        return view == null ? List.of() : view.blocks();
-    }
-
-    private @Nullable ApplicationView application(Namespace namespace, String application) {
-        return application.isBlank() ? null : index(namespace).get(namespace.stored(application));
-    }
-
-    public ViewPins pins() {
-        return pins;
-    }
-
-    /** An empty grant, for a read that no {@link DerivedCache} keeps. */
-    public Grant grant() {
-        return new Grant(budget);
-    }
-
-    /** The object that each change in a namespace replaces. */
-    public Object source(Namespace namespace) {
-        return index(namespace);
-    }
-
-    /** The object that each change of an application replaces; null if the application does not exist. */
-    public @Nullable Object source(Namespace namespace, String application) {
-        return index(namespace).get(namespace.stored(application));
-    }
-
-    /**
-     * Creates a cache for what a protocol derives from a {@link #source}. It gets an eighth of the room for cached answers.
-     *
-     * @param bytes the heap of a key and its value
-     */
-    public <K, V> DerivedCache<K, V> newCache(ToLongBiFunction<K, V> bytes) {
-        DerivedCache<K, V> cache = new DerivedCache<>(
-                budget, () -> Math.min(cacheBytes, budget.capacity(Share.CACHED_ANSWERS)) / 8, bytes);
-        derivedCaches.add(cache);
-        budget.report(Share.CACHED_ANSWERS, cache::bytes);
-        return cache;
-    }
-
-    /** The version of a namespace's view on this node. It rises with each change while the namespace exists. */
-    public long version(Namespace namespace) {
-        return publisher.current(namespace).version();
-    }
-
     /** Renders the answer for one instance, with its latest renewal. */
     public byte[] instance(LiveInstance held, Rendering.Format format) {
         return format == Rendering.Format.XML
@@ -388,22 +240,8 @@ public final class RegistryReader {
 
     /** All status overrides as a JSON object from instance id to status. */
     public byte[] overrides(Namespace namespace) {
-        try (Grant grant = grant()) {
-            return RegistrySummary.overrides(publisher.current(namespace), grant);
-        }
-    }
-
-    public int applicationCount(Namespace namespace) {
-        return index(namespace).size();
-    }
-
-    private ApplicationIndex index(Namespace namespace) {
-        return publisher.current(namespace).applications();
-    }
-
-    public byte[] summary(Namespace namespace) {
-        try (Grant grant = grant()) {
-            return RegistrySummary.counts(publisher.current(namespace), grant);
+        try (Grant grant = new Grant(budget)) {
+            return RegistrySummary.overrides(views.current(namespace), grant);
         }
     }
 }

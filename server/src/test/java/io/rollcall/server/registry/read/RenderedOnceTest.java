@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.PLAIN;
@@ -15,6 +15,11 @@ import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.BlockCache;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Eventually;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +36,7 @@ class RenderedOnceTest {
 
     private final AtomicInteger written = new AtomicInteger();
     private final ViewPublisher publisher = ViewFixtures.publisher();
-    private final RegistryReader reader = new RegistryReader(
+    private final RegistryReader reader = ViewFixtures.reader(
             publisher,
             lease -> {
                 written.incrementAndGet();
@@ -53,30 +58,37 @@ class RenderedOnceTest {
                 new Query.VirtualAddress(Namespace.PUBLIC, "APP1", false),
                 new Query.VirtualAddress(Namespace.PUBLIC, "nobody", true));
         for (Rendering rendering : List.of(PLAIN, GZIP, XML, COMPACT)) {
-            queries.forEach(query -> reader.read(query, rendering));
+            queries.forEach(query -> reader.eureka().read(query, rendering));
         }
-        long renderings = reader.renderings();
+        long renderings = reader.eureka().renderings();
         int instances = written.get();
         assertThat(renderings).isEqualTo(20);
         for (int i = 0; i < 50; i++) {
             for (Rendering rendering : List.of(PLAIN, GZIP, XML, COMPACT)) {
                 for (Query query : queries) {
-                    assertThat(reader.read(query, rendering)).isSameAs(reader.read(query, rendering));
+                    assertThat(reader.eureka().read(query, rendering))
+                            .isSameAs(reader.eureka().read(query, rendering));
                 }
             }
         }
         publisher.expireChanges();
-        reader.read(Query.DELTA, PLAIN);
-        assertThat(reader.renderings()).isEqualTo(renderings);
+        reader.eureka().read(Query.DELTA, PLAIN);
+        assertThat(reader.eureka().renderings()).isEqualTo(renderings);
         assertThat(written.get()).isEqualTo(instances);
     }
 
     @Test
     void a_change_among_thousands_compresses_one_block_again() {
         fill(5_000);
-        reader.read(Query.ALL, GZIP);
+        reader.eureka().read(Query.ALL, GZIP);
         assertThat(written.get()).isEqualTo(5_000);
-        Block block = publisher.current().applications().all().get(0).blocks().get(2);
+        Block block = publisher
+                .own(Namespace.PUBLIC)
+                .applications()
+                .all()
+                .get(0)
+                .blocks()
+                .get(2);
 
         assertThat(compressedAfterAChangeOf(block.instances().get(3))).isEqualTo(1);
         assertThat(written.get()).isEqualTo(block.size());
@@ -85,8 +97,9 @@ class RenderedOnceTest {
     @Test
     void the_next_block_is_compressed_again_only_if_its_dictionary_has_changed() {
         fill(5_000);
-        reader.read(Query.ALL, GZIP);
-        List<ApplicationView> applications = publisher.current().applications().all();
+        reader.eureka().read(Query.ALL, GZIP);
+        List<ApplicationView> applications =
+                publisher.own(Namespace.PUBLIC).applications().all();
         List<Block> blocks = applications.get(0).blocks();
 
         assertThat(compressedAfterAChangeOf(
@@ -104,7 +117,7 @@ class RenderedOnceTest {
         List<Deflated> before = compressed();
         written.set(0);
         publisher.changed(shown(shown.key().app(), shown.key().id(), InstanceStatus.DOWN, ActionType.MODIFIED, 5));
-        reader.read(Query.ALL, GZIP);
+        reader.eureka().read(Query.ALL, GZIP);
         List<Deflated> after = compressed();
         // Records compare arrays by identity, so only an unchanged part is equal.
         after.removeAll(before);
@@ -117,7 +130,8 @@ class RenderedOnceTest {
             throw new AssertionError("a block was not rendered with the answer");
         });
         Block before = null;
-        for (ApplicationView application : publisher.current().applications().all()) {
+        for (ApplicationView application :
+                publisher.own(Namespace.PUBLIC).applications().all()) {
             for (Block block : application.blocks()) {
                 pieces.add(block.deflated(before, block == application.blocks().get(0), nothingNew, new BlockCache()));
                 before = block;
@@ -129,12 +143,12 @@ class RenderedOnceTest {
     @Test
     void adding_or_removing_an_instance_renders_at_most_its_block_and_the_neighbours() {
         fill(5_000);
-        reader.read(Query.ALL, GZIP);
+        reader.eureka().read(Query.ALL, GZIP);
         for (int i = 0; i < 400; i++) {
             written.set(0);
             var shown = shown("APP0", String.format("%05d", i * 2), InstanceStatus.UP);
             publisher.changed(i % 3 == 0 ? shown : shown.deleted(5));
-            reader.read(Query.ALL, GZIP);
+            reader.eureka().read(Query.ALL, GZIP);
             assertThat(written.get()).isLessThanOrEqualTo(3 * Block.CAPACITY);
         }
     }
@@ -143,13 +157,13 @@ class RenderedOnceTest {
     void a_change_of_one_application_does_not_render_others_again() {
         fill(300);
         Query other = new Query.OneApplication("APP0");
-        Answer before = reader.read(other, PLAIN);
-        reader.read(Query.ALL, XML);
+        Answer before = reader.eureka().read(other, PLAIN);
+        reader.eureka().read(Query.ALL, XML);
         publisher.changed(shown("APP1", "new", InstanceStatus.UP));
         written.set(0);
-        assertThat(reader.read(other, PLAIN)).isSameAs(before);
+        assertThat(reader.eureka().read(other, PLAIN)).isSameAs(before);
         assertThat(written.get()).isZero();
-        reader.read(Query.ALL, XML);
+        reader.eureka().read(Query.ALL, XML);
         assertThat(written.get()).isBetween(1, Block.CAPACITY);
     }
 
@@ -158,12 +172,13 @@ class RenderedOnceTest {
         fill(500);
         for (int round = 0; round < 50; round++) {
             publisher.changed(shown("APP1", "00001", InstanceStatus.UP, ActionType.MODIFIED, round));
-            long before = reader.renderings();
+            long before = reader.eureka().renderings();
 
-            List<Answer> answers = inParallel(4, i -> Objects.requireNonNull(reader.read(Query.ALL, GZIP)));
+            List<Answer> answers =
+                    inParallel(4, i -> Objects.requireNonNull(reader.eureka().read(Query.ALL, GZIP)));
 
             assertThat(answers).allMatch(answer -> answer == answers.get(0));
-            assertThat(reader.renderings()).isEqualTo(before + 1);
+            assertThat(reader.eureka().renderings()).isEqualTo(before + 1);
         }
     }
 
@@ -171,31 +186,32 @@ class RenderedOnceTest {
     void a_cached_answer_does_not_keep_a_replaced_view_in_memory() {
         fill(10);
         Query seldom = new Query.VirtualAddress(Namespace.PUBLIC, "nobody", false);
-        Answer kept = reader.read(seldom, PLAIN);
-        WeakReference<Object> replaced = new WeakReference<>(publisher.current().applications());
+        Answer kept = reader.eureka().read(seldom, PLAIN);
+        WeakReference<Object> replaced =
+                new WeakReference<>(publisher.own(Namespace.PUBLIC).applications());
         fill(1);
         publisher.expireChanges();
         Eventually.asserted(() -> {
             System.gc();
             assertThat(replaced.refersTo(null)).isTrue();
         });
-        assertThat(reader.read(seldom, PLAIN)).isNotSameAs(kept);
+        assertThat(reader.eureka().read(seldom, PLAIN)).isNotSameAs(kept);
     }
 
     @Test
     void the_length_of_a_requested_name_counts_towards_the_cache_limit() {
         Answer small = Answer.Whole.of(new byte[10]);
         Query longName = new Query.VirtualAddress(Namespace.PUBLIC, "x".repeat(8_000), false);
-        assertThat(RegistryReader.weight(longName, small)).isGreaterThan(16_000);
+        assertThat(EurekaLists.weight(longName, small)).isGreaterThan(16_000);
     }
 
     @Test
     void a_removed_application_has_no_answer() {
         fill(1);
         Query one = new Query.OneApplication("APP0");
-        assertThat(reader.read(one, PLAIN)).isNotNull();
+        assertThat(reader.eureka().read(one, PLAIN)).isNotNull();
         publisher.changed(shown("APP0", "00000", InstanceStatus.UP).deleted(2));
-        assertThat(reader.read(one, PLAIN)).isNull();
+        assertThat(reader.eureka().read(one, PLAIN)).isNull();
         assertThat(new String(plain(reader, Query.ALL, PLAIN), StandardCharsets.UTF_8))
                 .isEqualTo("{\"applications\":{\"versions__delta\":\"1\",\"apps__hashcode\":\"\",\"application\":[]}}");
     }

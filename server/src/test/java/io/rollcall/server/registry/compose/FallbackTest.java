@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ class FallbackTest {
     private static final Namespace WEST = new Namespace("west");
 
     private final LocalNode node = new LocalNode("fallback=public=west", "consul.enabled=true");
-    private final RemoteNamespace west = node.node.core().publisher().remote(WEST);
+    private final RemoteNamespace west = node.node.core().views().remote(WEST);
 
     @BeforeEach
     void copy() {

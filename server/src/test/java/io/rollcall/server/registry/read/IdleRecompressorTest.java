@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static io.rollcall.server.registry.view.ViewFixtures.GZIP;
 import static io.rollcall.server.registry.view.ViewFixtures.bytes;
@@ -16,6 +16,8 @@ import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.WholeDocuments;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
 import io.rollcall.testkit.ManualLoop;
@@ -36,7 +38,7 @@ class IdleRecompressorTest {
     private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = reader(publisher);
     private final ManualLoop loop = new ManualLoop();
-    private final IdleRecompressor quiet = new IdleRecompressor(reader, loop);
+    private final IdleRecompressor quiet = new IdleRecompressor(reader.eureka(), loop);
 
     private void fill() {
         ViewFixtures.fill(publisher, 4, 600);
@@ -48,7 +50,7 @@ class IdleRecompressorTest {
     }
 
     private Answer full() {
-        return Objects.requireNonNull(reader.read(Query.ALL, GZIP));
+        return Objects.requireNonNull(reader.eureka().read(Query.ALL, GZIP));
     }
 
     @Test
@@ -63,10 +65,10 @@ class IdleRecompressorTest {
         Answer recompressed = full();
         assertThat(bytes(recompressed).length).isLessThan(bytes(first).length * 95 / 100);
         assertThat(Gzip.unpack(bytes(recompressed))).isEqualTo(Gzip.unpack(bytes(first)));
-        assertThat(reader.ready(Query.ALL, GZIP)).isSameAs(recompressed);
+        assertThat(reader.eureka().ready(Query.ALL, GZIP)).isSameAs(recompressed);
         loop.advance(Duration.ofMinutes(1));
         assertThat(full()).as("recompressed only once").isSameAs(recompressed);
-        assertThat(reader.renderings()).isEqualTo(1);
+        assertThat(reader.eureka().renderings()).isEqualTo(1);
     }
 
     @Test
@@ -113,12 +115,12 @@ class IdleRecompressorTest {
         fill();
         Answer first = full();
         int[] calls = {0};
-        reader.recompress(() -> ++calls[0] < 3);
+        reader.eureka().recompress(() -> ++calls[0] < 3);
         assertThat(calls[0]).isEqualTo(4);
         assertThat(full()).isSameAs(first);
 
         Answer[] newer = new Answer[1];
-        reader.recompress(() -> {
+        reader.eureka().recompress(() -> {
             if (newer[0] == null) {
                 // Reads are not blocked while the old list is being compressed.
                 change();
@@ -131,14 +133,14 @@ class IdleRecompressorTest {
 
     @Test
     void a_list_that_is_too_large_for_the_cache_is_not_recompressed() {
-        RegistryReader small = new RegistryReader(publisher, lease -> 7, 40_000);
+        RegistryReader small = reader(publisher, lease -> 7, 40_000);
         fill();
-        Answer first = Objects.requireNonNull(small.read(Query.ALL, GZIP));
+        Answer first = Objects.requireNonNull(small.eureka().read(Query.ALL, GZIP));
         assertThat(bytes(first).length).isGreaterThan(40_000 / 8);
-        small.recompress(() -> {
+        small.eureka().recompress(() -> {
             throw new AssertionError("recompression has started");
         });
-        assertThat(small.ready(Query.ALL, GZIP)).isSameAs(first);
+        assertThat(small.eureka().ready(Query.ALL, GZIP)).isSameAs(first);
     }
 
     @Test
@@ -159,7 +161,7 @@ class IdleRecompressorTest {
     void a_replaced_view_can_be_garbage_collected() {
         fill();
         loop.advance(CHECK_INTERVAL);
-        WeakReference<Object> shown = new WeakReference<>(reader.applications());
+        WeakReference<Object> shown = new WeakReference<>(reader.eureka().applications());
         change();
         publisher.expireChanges();
         Eventually.asserted(() -> {

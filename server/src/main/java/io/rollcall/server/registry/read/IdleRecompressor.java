@@ -1,6 +1,7 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.server.registry.view.ApplicationIndex;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 
@@ -14,7 +15,7 @@ public final class IdleRecompressor implements AutoCloseable {
 
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final RegistryReader reader;
+    private final EurekaLists lists;
     private final Loop loop;
     /** Weak, because an old view could double the memory of a registry that changes completely. */
     private WeakReference<ApplicationIndex> seen = new WeakReference<>(null);
@@ -22,8 +23,8 @@ public final class IdleRecompressor implements AutoCloseable {
     private long seenSince;
     private volatile boolean closed;
 
-    public IdleRecompressor(RegistryReader reader, Loop loop) {
-        this.reader = reader;
+    public IdleRecompressor(EurekaLists lists, Loop loop) {
+        this.lists = lists;
         this.loop = loop;
     }
 
@@ -35,12 +36,12 @@ public final class IdleRecompressor implements AutoCloseable {
         if (closed) {
             return;
         }
-        ApplicationIndex shown = reader.applications();
+        ApplicationIndex shown = lists.applications();
         if (shown != seen.get()) {
             seen = new WeakReference<>(shown);
             seenSince = loop.nanos();
         } else if (loop.nanos() - seenSince >= QUIET.toNanos()) {
-            reader.recompress(() -> !closed && reader.applications() == shown);
+            lists.recompress(() -> !closed && lists.applications() == shown);
         }
         loop.after(LOOK, this::look);
     }

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view.changes;
+package io.rollcall.server.registry.compose;
 
 /**
  * An application that a fallback serves, although its namespace has or had instances of it. It is a document of the HTTP

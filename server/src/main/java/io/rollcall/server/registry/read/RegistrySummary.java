@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -8,6 +8,9 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.GrantedBytes;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.RegistryView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

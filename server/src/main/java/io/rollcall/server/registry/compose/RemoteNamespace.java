@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
@@ -8,6 +8,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

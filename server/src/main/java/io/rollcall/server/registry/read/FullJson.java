@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.registry.format.Content;
@@ -6,6 +6,8 @@ import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.Pieces;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.BlockCache;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

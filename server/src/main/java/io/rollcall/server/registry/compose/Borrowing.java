@@ -1,9 +1,13 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.RecentChanges;
+import io.rollcall.server.registry.view.RegistryView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

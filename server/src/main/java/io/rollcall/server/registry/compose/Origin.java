@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;

@@ -1,15 +1,20 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.compose;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.RecentChanges;
+import io.rollcall.server.registry.view.RegistryView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +24,8 @@ final class RegionUnions {
     /** Callers choose the regions. A union shares its instances with the views, and lives until one of them changes. */
     private static final int MOST_KEPT = 16;
 
-    private final ViewPublisher publisher;
+    private final Function<Namespace, RegistryView> listed;
+    private final Function<Namespace, RegistryView> copies;
     private final Cache<Key, Union> unions =
             Caffeine.newBuilder().maximumSize(MOST_KEPT).executor(Runnable::run).build();
 
@@ -36,8 +42,9 @@ final class RegionUnions {
         }
     }
 
-    RegionUnions(ViewPublisher publisher) {
-        this.publisher = publisher;
+    RegionUnions(Function<Namespace, RegistryView> listed, Function<Namespace, RegistryView> copies) {
+        this.listed = listed;
+        this.copies = copies;
     }
 
     RegistryView view(Namespace namespace, List<Namespace> regions) {
@@ -53,8 +60,8 @@ final class RegionUnions {
 
     private List<RegistryView> parts(Key key) {
         return Stream.concat(
-                        Stream.of(publisher.current(key.namespace)),
-                        key.regions.stream().map(publisher::own))
+                        Stream.of(listed.apply(key.namespace)),
+                        key.regions.stream().map(copies))
                 .toList();
     }
 

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;

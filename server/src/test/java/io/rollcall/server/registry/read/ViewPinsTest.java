@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +15,8 @@ import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.view.ViewFixtures;
+import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -73,7 +75,7 @@ class ViewPinsTest {
     }
 
     private Answer answer(Query query, Rendering rendering) {
-        return Objects.requireNonNull(reader.read(query, rendering));
+        return Objects.requireNonNull(reader.eureka().read(query, rendering));
     }
 
     /** A client that makes the writer wait once, before its first bytes. */

@@ -1,10 +1,15 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Pins;
+import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +22,11 @@ public final class ViewPins {
     private static final int INSTANCE_BYTES = 200;
 
     private final ViewPublisher publisher;
+    private final ComposedViews views;
     private final Pins pins;
 
-    ViewPins(ViewPublisher publisher) {
+    ViewPins(ViewPublisher publisher, ComposedViews views) {
+        this.views = views;
         this.publisher = publisher;
         this.pins = new Pins(publisher.budget());
     }
@@ -71,7 +78,7 @@ public final class ViewPins {
     /** The view that an instance was taken from. A borrowed one has the key of its origin. */
     private RegistryView viewOf(LiveInstance shown) {
         Namespace namespace = Namespace.of(shown.key());
-        RegistryView lent = publisher.lent(namespace);
+        RegistryView lent = views.lent(namespace);
         return lent.get(shown.key()) == shown ? lent : publisher.own(namespace);
     }
 }

@@ -1,4 +1,4 @@
-package io.rollcall.server.registry.view;
+package io.rollcall.server.registry.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -12,6 +12,10 @@ import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.ListLayout;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.BlockCache;
+import io.rollcall.server.registry.view.RegistryView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +36,7 @@ final class AnswerRenderer {
 
     private final InstanceJson instances;
     private final ViewPins pins;
-    private final BlockCache compressed = new BlockCache();
+    private final BlockCache compressed;
     private final FullJson fullJson;
 
     private final Cache<Block, byte[]> xml = perBlock();
@@ -49,7 +53,8 @@ final class AnswerRenderer {
     record Plan(Content content, PinnedList<Block> blocks, boolean isWorthKeeping) {}
 
     /** Caches nothing before the first {@link #trim}. */
-    AnswerRenderer(InstanceJson instances, ViewPins pins) {
+    AnswerRenderer(InstanceJson instances, ViewPins pins, BlockCache compressed) {
+        this.compressed = compressed;
         this.pins = pins;
         this.instances = instances;
         this.fullJson = new FullJson(instances, compressed);
@@ -76,14 +81,6 @@ final class AnswerRenderer {
             used += eviction.weightedSize().orElseThrow();
         }
         return used + compressed.bytes();
-    }
-
-    List<Endpoint> endpoints(ApplicationView application) {
-        return application.endpoints(compressed);
-    }
-
-    List<Endpoint> endpoints(Block block) {
-        return block.endpoints(compressed);
     }
 
     Plan plan(Query query, Rendering rendering, RegistryView view) {

@@ -1,0 +1,189 @@
+package io.rollcall.server.registry.compose;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.config.Fallbacks;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.Composition;
+import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.view.ViewPublisher;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The view that callers get of each namespace: its own instances, with those of remotes and fallbacks. Without either, that
+ * is the publisher's view itself. Thread-safe.
+ */
+public final class ComposedViews {
+    private final ViewPublisher publisher;
+    private final Fallbacks fallbacks;
+    private final LentViews lent;
+    private final Borrowing borrowing;
+    private final RegionUnions unions;
+    private final Outages outages = new Outages();
+    private final Map<Namespace, RemoteNamespace> remotes = new ConcurrentHashMap<>();
+
+    private ComposedViews(ViewPublisher publisher, Fallbacks fallbacks) {
+        this.publisher = publisher;
+        this.fallbacks = fallbacks;
+        this.lent = new LentViews(publisher.budget(), publisher::nanos);
+        this.borrowing = new Borrowing(this::lent, publisher.budget());
+        this.unions = new RegionUnions(this::current, publisher::own);
+    }
+
+    /** Becomes the publisher's only {@link Composition}. With fallbacks, the publisher must still be empty. */
+    public static ComposedViews attach(ViewPublisher publisher, Fallbacks fallbacks) {
+        ComposedViews views = new ComposedViews(publisher, fallbacks);
+        publisher.composeWith(views.new Updates());
+        return views;
+    }
+
+    /** What callers of a namespace see, including what it borrows. */
+    public RegistryView current(Namespace namespace) {
+        List<Namespace> lenders = fallbacks.of(namespace);
+        RegistryView own = publisher.own(namespace);
+        return lenders.isEmpty() ? own : borrowing.view(namespace, own, lenders);
+    }
+
+    /** The {@link #current} view together with all instances of some remotes. */
+    public RegistryView withRegions(Namespace namespace, List<Namespace> regions) {
+        return unions.view(namespace, regions);
+    }
+
+    /** A fallback as its borrowers see it. The copies of a remote have their {@link Origin} already. */
+    public RegistryView lent(Namespace namespace) {
+        return remotes.containsKey(namespace) ? publisher.own(namespace) : lent.current(namespace);
+    }
+
+    /** The views whose blocks may keep rendered forms. */
+    public List<RegistryView> stored() {
+        return Stream.concat(publisher.all().values().stream(), lent.all().stream())
+                .toList();
+    }
+
+    public Fallbacks fallbacks() {
+        return fallbacks;
+    }
+
+    /** Whether a namespace can show instances that no write stream of its own explains. */
+    public boolean isDerived(Namespace namespace) {
+        return remotes.containsKey(namespace) || borrows(namespace);
+    }
+
+    private boolean borrows(Namespace namespace) {
+        return !fallbacks.of(namespace).isEmpty();
+    }
+
+    /** Makes a namespace that of a remote. Further calls return the same object. */
+    public RemoteNamespace remote(Namespace namespace) {
+        publisher.locked(() -> {
+            RemoteNamespace remote = new RemoteNamespace(namespace, publisher);
+            if (remotes.putIfAbsent(namespace, remote) == null) {
+                for (Block block : publisher.own(namespace).blocks(application -> true)) {
+                    block.instances().forEach(remote::showRegistered);
+                }
+            }
+        });
+        return Objects.requireNonNull(remotes.get(namespace));
+    }
+
+    /** Whether a namespace shows the copies of a remote, and therefore takes no writes. */
+    public boolean isRemote(Namespace namespace) {
+        RemoteNamespace remote = remotes.get(namespace);
+        return remote != null && !remote.isOccupied();
+    }
+
+    /** The same for the namespace of a stored key. */
+    public boolean isInRemote(InstanceKey key) {
+        return !remotes.isEmpty() && isRemote(Namespace.of(key));
+    }
+
+    /** The namespaces that show the copies of a remote, sorted. */
+    public List<Namespace> remotes() {
+        return remotes.keySet().stream().filter(this::isRemote).sorted().toList();
+    }
+
+    /** The applications that a fallback serves in place of a namespace's own instances, oldest first. */
+    public List<FailedOver> failovers() {
+        List<FailedOver> failovers = new ArrayList<>();
+        if (fallbacks.isEmpty()) {
+            return failovers;
+        }
+        outages().forEach((application, length) -> {
+            Namespace namespace = Namespace.ofStored(application);
+            Namespace origin = current(namespace).origin(application);
+            if (origin != null && !origin.equals(namespace)) {
+                failovers.add(new FailedOver(
+                        namespace.name(),
+                        Namespace.shown(application),
+                        origin.name(),
+                        ownCount(application),
+                        length.toMillis()));
+            }
+        });
+        return failovers;
+    }
+
+    private Map<String, Duration> outages() {
+        // An outage begins when its change reaches the view.
+        publisher.addPending();
+        return outages.current(publisher.nanos(), application -> ownCount(application) > 0);
+    }
+
+    private int ownCount(String application) {
+        ApplicationView own =
+                publisher.own(Namespace.ofStored(application)).applications().get(application);
+        return own == null ? 0 : own.counts().total();
+    }
+
+    private final class Updates implements Composition {
+        @Override
+        public boolean intercept(LiveInstance changed) {
+            RemoteNamespace remote = remotes.isEmpty() ? null : remotes.get(Namespace.of(changed.key()));
+            if (remote != null) {
+                remote.showRegistered(changed);
+            }
+            return remote != null;
+        }
+
+        @Override
+        public void published(Namespace namespace, LiveInstance changed) {
+            if (fallbacks.lends(namespace) && !remotes.containsKey(namespace)) {
+                lent.add(namespace, changed);
+            }
+        }
+
+        @Override
+        public boolean needsFlips(Namespace namespace) {
+            return borrows(namespace) || fallbacks.lends(namespace);
+        }
+
+        @Override
+        public void applicationChanged(String application, boolean hasUp, long nanos) {
+            if (borrows(Namespace.ofStored(application))) {
+                outages.note(application, hasUp, nanos);
+            }
+        }
+
+        @Override
+        public void droppedFromDeltas(Namespace namespace, List<InstanceKey> keys) {
+            if (fallbacks.lends(namespace)) {
+                lent.dropFromDeltas(namespace, keys);
+            }
+        }
+
+        @Override
+        public void expire(long oldestNanos) {
+            lent.expireFlips(oldestNanos);
+            borrowing.trim(publisher::own, fallbacks::of);
+            unions.trim();
+        }
+    }
+}
