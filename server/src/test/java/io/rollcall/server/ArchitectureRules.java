@@ -16,17 +16,25 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.rollcall.replication.lease.Lease;
 import io.rollcall.server.protocol.Feature;
+import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -148,6 +156,48 @@ final class ArchitectureRules {
      * running node needs nothing of the command line.
      */
     static final List<String> SERVER_GROUPS = List.of("", "cli", "node", "protocol", "registry", "platform");
+
+    /** The folders of the registry that a list passes, in that order. */
+    static final List<String> LIST_FOLDERS = List.of("view", "compose", "read");
+
+    /** None of these packages below a root imports a later one. */
+    static ArchRule importsOnlyEarlier(String root, List<String> packages) {
+        List<String> names = packages.stream().map(name -> root + "." + name).toList();
+        return CompositeArchRule.of(IntStream.range(1, names.size())
+                .mapToObj(later -> noClasses()
+                        .that(isBelow(names.subList(0, later)))
+                        .should()
+                        .dependOnClassesThat(isBelow(List.of(names.get(later)))))
+                .toList());
+    }
+
+    /** Protocols read lists from {@code RegistryReader}. Only the remotes use {@code ComposedViews}, to add their copies. */
+    static ArchRule readsOnlyThroughTheReader(String protocols) {
+        return CompositeArchRule.of(noClasses()
+                        .that()
+                        .resideInAPackage(protocols + "..")
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(
+                                ViewPublisher.class, RegistryView.class, ApplicationIndex.class, ApplicationView.class))
+                .and(noClasses()
+                        .that()
+                        .resideInAPackage(protocols + "..")
+                        .and()
+                        .resideOutsideOfPackage(protocols + ".remotes")
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(ComposedViews.class));
+    }
+
+    /** The copy of an ephemeral instance has a permanent lease too, so only {@code LiveInstance.kind} tells the mode. */
+    static ArchRule asksNoLeaseForTheMode(String protocols) {
+        return noClasses()
+                .that()
+                .resideInAPackage(protocols + "..")
+                .should()
+                .accessTargetWhere(call("Lease.isPermanent", Lease.class.getName(), "isPermanent"));
+    }
 
     /** The packages directly below a root, with all that is below them, import none of the others. */
     static ArchRule independentPackagesIn(String root) {

@@ -1,6 +1,7 @@
 package io.rollcall.server;
 
 import static io.rollcall.server.ArchitectureRules.EVERY_PACKAGE_IS_NULL_MARKED;
+import static io.rollcall.server.ArchitectureRules.LIST_FOLDERS;
 import static io.rollcall.server.ArchitectureRules.NAMES_SAY_WHAT_A_CLASS_IS;
 import static io.rollcall.server.ArchitectureRules.NOTHING_BELOW_KNOWS_THE_SERVER;
 import static io.rollcall.server.ArchitectureRules.ONLY_THE_TRANSPORT_USES_THE_TRANSPORT_OF_RATIS;
@@ -9,11 +10,14 @@ import static io.rollcall.server.ArchitectureRules.RESOURCES_HAVE_ONLY_FINAL_FIE
 import static io.rollcall.server.ArchitectureRules.SERVER_GROUPS;
 import static io.rollcall.server.ArchitectureRules.TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE;
 import static io.rollcall.server.ArchitectureRules.WORKERS;
+import static io.rollcall.server.ArchitectureRules.asksNoLeaseForTheMode;
 import static io.rollcall.server.ArchitectureRules.importsOnlyBelow;
+import static io.rollcall.server.ArchitectureRules.importsOnlyEarlier;
 import static io.rollcall.server.ArchitectureRules.independentPackagesIn;
 import static io.rollcall.server.ArchitectureRules.makesThreadsAndNothingElse;
 import static io.rollcall.server.ArchitectureRules.noCyclesAtAnyDepth;
 import static io.rollcall.server.ArchitectureRules.noCyclesIn;
+import static io.rollcall.server.ArchitectureRules.readsOnlyThroughTheReader;
 import static io.rollcall.server.ArchitectureRules.staysWithin;
 import static io.rollcall.server.ArchitectureRules.usesOnlyFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +83,9 @@ class ArchitectureTest {
         rules.put("server groups", importsOnlyBelow("io.rollcall.server", SERVER_GROUPS));
         rules.put("no protocol imports another", independentPackagesIn(PROTOCOLS));
         rules.put("the node knows only features", usesOnlyFeatures("io.rollcall.server.node", PROTOCOLS));
+        rules.put("folders of a list", importsOnlyEarlier("io.rollcall.server.registry", LIST_FOLDERS));
+        rules.put("protocols use the reader", readsOnlyThroughTheReader(PROTOCOLS));
+        rules.put("protocols use the kind", asksNoLeaseForTheMode(PROTOCOLS));
         rules.put("ambient", TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE);
         rules.put("workers", makesThreadsAndNothingElse(WORKERS));
         rules.put("names", NAMES_SAY_WHAT_A_CLASS_IS);
@@ -208,6 +215,12 @@ class ArchitectureTest {
                         CYCLE + ".one.One"),
                 of(independentPackagesIn(CYCLE), CYCLE + ".one.One", CYCLE + ".two.Two"),
                 of(usesOnlyFeatures(CYCLE + ".one", CYCLE), CYCLE + ".two.Two"),
+                of(importsOnlyEarlier(CYCLE, List.of("one", "two")), "<" + CYCLE + ".one.One."),
+                of(
+                        readsOnlyThroughTheReader("io.rollcall.server.planted"),
+                        "BypassesTheReader.own",
+                        "BypassesTheReader.remotes"),
+                of(asksNoLeaseForTheMode("io.rollcall.server.planted"), "BypassesTheReader.isPersistent"),
                 of(EVERY_PACKAGE_IS_NULL_MARKED, "planted.cycle.one.One"),
                 of(RESOURCES_HAVE_ONLY_FINAL_FIELDS, "CountingResource.requests"));
     }

@@ -53,7 +53,7 @@ public class FallbackBenchmark extends MicroBenchmark {
         }
         node.outliveDeltas();
         Set<Namespace> all = node.core().reader().own().namespaces().keySet();
-        all.forEach(node.core().reader()::source);
+        all.forEach(node.core().reader()::list);
         System.out.printf("%nheap: %d KB with %d namespaces%n", (liveBytes() - empty) / 1_000, all.size());
     }
 

@@ -114,7 +114,7 @@ public record RegistryCore(
                 history,
                 budget);
         registry.permissions().protectCopies(views::isInRemote);
-        WatchSource source = new WatchSource(publisher, views, reader.pins(), replica, entries, mayBeRead);
+        WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));
         WatchHub watches = new WatchHub(
                 source, reader.eureka()::entity, env.watchLoop, env.watchInterval, env.wall, config, callers);

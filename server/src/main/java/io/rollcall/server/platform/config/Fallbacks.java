@@ -97,11 +97,6 @@ public final class Fallbacks {
         return lenders.contains(namespace);
     }
 
-    /** Whether readers of one namespace may see instances of another, or both are the same. */
-    public boolean shows(Namespace read, Namespace origin) {
-        return read.equals(origin) || of(read).contains(origin);
-    }
-
     @Override
     public String toString() {
         return rules.toString();

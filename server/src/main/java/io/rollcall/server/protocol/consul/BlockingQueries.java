@@ -2,6 +2,8 @@ package io.rollcall.server.protocol.consul;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.view.ListVersion;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,8 +40,8 @@ final class BlockingQueries {
     private static final class Group {
         final Set<Waiter> waiters = new LinkedHashSet<>();
 
-        /** The source of the answer at the last check. */
-        WeakReference<@Nullable Object> checked = new WeakReference<>(null);
+        /** The version of the answer at the last check. */
+        WeakReference<@Nullable ListVersion> checked = new WeakReference<>(null);
     }
 
     BlockingQueries(Catalog catalog, Loop loop) {
@@ -64,7 +66,7 @@ final class BlockingQueries {
 
     private void add(CatalogQuery query, Waiter waiter) {
         // The answer may have changed since the request read it.
-        if (stopped || hash(query) != waiter.hash) {
+        if (stopped || hash(catalog.list(query), query) != waiter.hash) {
             waiter.over.complete(null);
             return;
         }
@@ -99,12 +101,13 @@ final class BlockingQueries {
     }
 
     private void check(CatalogQuery query, Group group) {
-        Object source = catalog.source(query);
-        if (source != null && group.checked.refersTo(source)) {
+        CallerList list = catalog.list(query);
+        ListVersion version = catalog.version(list, query);
+        if (version != null && group.checked.refersTo(version)) {
             return;
         }
-        group.checked = new WeakReference<>(source);
-        long hash = hash(query);
+        group.checked = new WeakReference<>(version);
+        long hash = hash(list, query);
         for (Waiter waiter : group.waiters) {
             if (waiter.hash != hash) {
                 waiter.over.complete(null);
@@ -113,9 +116,9 @@ final class BlockingQueries {
     }
 
     /** Without room for the answer, a hash that no client has. Its wait ends, and it gets the refusal. */
-    private long hash(CatalogQuery query) {
+    private long hash(CallerList list, CatalogQuery query) {
         try {
-            return catalog.document(query).hash();
+            return catalog.document(list, query).hash();
         } catch (NoRoomException refused) {
             return -1;
         }

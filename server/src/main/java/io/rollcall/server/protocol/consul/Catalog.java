@@ -3,9 +3,11 @@ package io.rollcall.server.protocol.consul;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.view.ListVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,7 +47,7 @@ final class Catalog {
     private final Services services;
     private final CatalogJson json;
     private final DerivedCache<CatalogQuery, Document> documents;
-    /** Apart from the documents, because most of those are rendered only for their hash. Its sources are documents. */
+    /** Apart from the documents, because most of those are rendered only for their hash. Its versions are documents. */
     private final DerivedCache<CatalogQuery, byte[]> compressed;
 
     private final Indexes indexes = new Indexes();
@@ -57,12 +59,12 @@ final class Catalog {
      * @param bytes null if the document is too large to keep
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared or changed
-    record Document(long hash, long index, byte @Nullable [] bytes) {}
+    record Document(long hash, long index, byte @Nullable [] bytes) implements ListVersion {}
 
     Catalog(RegistryReader reader) {
         this.reader = reader;
         this.services = new Services(reader);
-        this.json = new CatalogJson(reader, services);
+        this.json = new CatalogJson(services);
         this.documents = reader.newCache(
                 (query, document) -> query.bytes() + (document.bytes == null ? 0L : document.bytes.length));
         this.compressed = reader.newCache((query, bytes) -> (long) query.bytes() + bytes.length);
@@ -71,32 +73,39 @@ final class Catalog {
         this.emptyHash = empty.hash();
     }
 
-    /** The object that is replaced when the answer may have changed; null if it is certain to be empty. */
+    CallerList list(CatalogQuery query) {
+        return reader.list(query.namespace());
+    }
+
+    /** The version of the instances in an answer; null if it is certain to be empty. */
     @Nullable
-    Object source(CatalogQuery query) {
+    ListVersion version(CallerList list, CatalogQuery query) {
         if (query instanceof CatalogQuery.MissingKey) {
             return null;
         }
         String application = query.application();
-        return application == null ? reader.source(query.namespace()) : services.source(query.namespace(), application);
+        return application == null ? list.version() : services.version(list, application);
     }
 
     /** Throws {@link NoRoomException} if the budget has no room for the names or the nodes. */
     Document document(CatalogQuery query) {
-        Object source = source(query);
-        return source == null ? empty(query) : documents.get(query, source, grant -> render(query, grant));
+        return document(list(query), query);
+    }
+
+    Document document(CallerList list, CatalogQuery query) {
+        ListVersion version = version(list, query);
+        return version == null ? empty(query) : documents.get(query, version, grant -> render(list, query, grant));
     }
 
     private Document empty(CatalogQuery query) {
         return new Document(emptyHash, indexes.of(query, emptyHash, emptyHash), EMPTY_LIST);
     }
 
-    private Document render(CatalogQuery query, Grant grant) {
+    private Document render(CallerList list, CatalogQuery query, Grant grant) {
         renderings.increment();
-        long version = reader.version(query.namespace());
         Sink sink;
         try {
-            sink = write(query, grant);
+            sink = write(list, query, grant);
         } catch (IOException impossible) {
             throw new UncheckedIOException("writing to memory failed", impossible);
         }
@@ -104,21 +113,21 @@ final class Catalog {
         byte[] bytes = sink.bytes();
         // A streamed answer can contain a later change. If that is undone, the hash is the same, but the index must
         // rise.
-        return new Document(hash, indexes.of(query, hash, bytes == null ? hash + version : hash), bytes);
+        return new Document(hash, indexes.of(query, hash, bytes == null ? hash + list.revision() : hash), bytes);
     }
 
-    private Sink write(CatalogQuery query, Grant grant) throws IOException {
+    private Sink write(CallerList list, CatalogQuery query, Grant grant) throws IOException {
         Sink sink;
-        if (query instanceof CatalogQuery.Names names) {
+        if (query instanceof CatalogQuery.Names) {
             sink = Sink.within(grant);
-            json.writeNames(names, sink, grant, sink::addToHash);
-        } else if (query instanceof CatalogQuery.Nodes nodes) {
+            json.writeNames(list, sink, grant, sink::addToHash);
+        } else if (query instanceof CatalogQuery.Nodes) {
             sink = Sink.within(grant);
-            json.writeNodes(nodes, sink, grant);
+            json.writeNodes(list, sink, grant);
         } else {
             AtomicLong left = new AtomicLong(Math.min(MAX_KEPT_BYTES, documents.capacity() / 2));
             sink = new Sink(more -> left.addAndGet(-more) >= 0 && grant.tryTake((long) COPIES * more));
-            json.write(query, sink);
+            json.write(() -> list, query, sink);
         }
         return sink;
     }
@@ -150,11 +159,12 @@ final class Catalog {
     /** Like {@link #reply}, but never renders. Returns null if no cache has the answer, or if the client has it. */
     Reply.@Nullable Whole cachedReply(CatalogQuery query, long knownIndex, boolean gzip) {
         String application = query.application();
-        if (application != null && !services.isReady(query.namespace(), application)) {
+        CallerList list = list(query);
+        if (application != null && !services.isReady(list, application)) {
             return null;
         }
-        Object source = source(query);
-        Document document = source == null ? empty(query) : documents.ready(query, source);
+        ListVersion version = version(list, query);
+        Document document = version == null ? empty(query) : documents.ready(query, version);
         if (document == null || document.bytes == null) {
             return null;
         }
@@ -181,7 +191,7 @@ final class Catalog {
     private void stream(CatalogQuery query, boolean gzip, OutputStream out) throws IOException {
         // After a failure, the stream is not closed, because that would complete the answer.
         OutputStream body = gzip ? new GZIPOutputStream(out, GZIP_BUFFER_BYTES) : out;
-        json.write(query, body);
+        json.write(() -> list(query), query, body);
         body.close();
     }
 

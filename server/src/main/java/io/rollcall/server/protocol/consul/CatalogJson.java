@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.protocol.JsonResponse;
-import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.routing.Target;
 import io.rollcall.server.registry.view.Endpoint;
@@ -18,12 +18,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Writes the documents of the catalog. They contain no time and no name of a node, so all nodes with the same instances
  * write the same bytes. Each instance appears as a Consul node with one service and one check.
  */
-record CatalogJson(RegistryReader reader, Services services) {
+record CatalogJson(Services services) {
 
     static final String DATACENTER = "dc1";
 
@@ -32,15 +33,15 @@ record CatalogJson(RegistryReader reader, Services services) {
     /** A string in a set, apart from its characters. */
     private static final int ELEMENT_BYTES = 100;
 
-    /** Writes instances or checks. The stream may wait for a client. */
-    void write(CatalogQuery query, OutputStream out) throws IOException {
+    /** Writes instances or checks. The stream may wait for a client, so this method keeps none of the lists. */
+    void write(Supplier<CallerList> lists, CatalogQuery query, OutputStream out) throws IOException {
         // After a failure, the generator is not closed, because that would complete the document.
         JsonGenerator json = JSON.createGenerator(out);
         json.writeStartArray();
         if (query instanceof CatalogQuery.Instances instances) {
-            writeInstances(json, instances);
+            writeInstances(json, lists, instances);
         } else {
-            writeChecks(json, (CatalogQuery.Checks) query);
+            writeChecks(json, lists, (CatalogQuery.Checks) query);
         }
         json.writeEndArray();
         json.close();
@@ -52,15 +53,14 @@ record CatalogJson(RegistryReader reader, Services services) {
      * @param fingerprints gets that of each instance. Spring Cloud Consul watches only the names, and reads instances
      *     again when their index changes.
      */
-    void writeNames(CatalogQuery.Names query, OutputStream out, Grant grant, LongConsumer fingerprints)
-            throws IOException {
+    void writeNames(CallerList list, OutputStream out, Grant grant, LongConsumer fingerprints) throws IOException {
         JsonGenerator json = JSON.createGenerator(out);
         json.writeStartObject();
-        for (String application : reader.applications(query.namespace())) {
+        for (String application : list.applications()) {
             SortedSet<String> tags = new TreeSet<>();
             long taken = 0;
-            CatalogWeights weights = weights(query, application);
-            for (Endpoint endpoint : reader.endpoints(query.namespace(), application)) {
+            CatalogWeights weights = weights(list, application);
+            for (Endpoint endpoint : list.endpoints(application)) {
                 CatalogEntry entry = new CatalogEntry(endpoint, weights);
                 fingerprints.accept(entry.fingerprint(endpoint.routingMetadata()));
                 for (String tag : entry.tags()) {
@@ -77,12 +77,12 @@ record CatalogJson(RegistryReader reader, Services services) {
     }
 
     /** Writes each host once, with the address of its first instance. Like the names, they go into memory. */
-    void writeNodes(CatalogQuery.Nodes query, OutputStream out, Grant grant) throws IOException {
+    void writeNodes(CallerList list, OutputStream out, Grant grant) throws IOException {
         JsonGenerator json = JSON.createGenerator(out);
         json.writeStartArray();
         Set<String> written = new HashSet<>();
-        for (String application : reader.applications(query.namespace())) {
-            for (Endpoint endpoint : reader.endpoints(query.namespace(), application)) {
+        for (String application : list.applications()) {
+            for (Endpoint endpoint : list.endpoints(application)) {
                 if (written.add(endpoint.hostName())) {
                     take(grant, endpoint.hostName());
                     json.writeStartObject();
@@ -95,8 +95,8 @@ record CatalogJson(RegistryReader reader, Services services) {
         json.close();
     }
 
-    private CatalogWeights weights(CatalogQuery query, String application) {
-        return CatalogWeights.of(services.endpoints(query.namespace(), application));
+    private CatalogWeights weights(CallerList list, String application) {
+        return CatalogWeights.of(services.endpoints(list, application));
     }
 
     private static long take(Grant grant, String element) {
@@ -105,11 +105,12 @@ record CatalogJson(RegistryReader reader, Services services) {
         return bytes;
     }
 
-    private void writeChecks(JsonGenerator json, CatalogQuery.Checks query) throws IOException {
+    private void writeChecks(JsonGenerator json, Supplier<CallerList> lists, CatalogQuery.Checks query)
+            throws IOException {
         String only = query.application();
-        for (String application : only == null ? reader.applications(query.namespace()) : List.of(only)) {
-            CatalogWeights weights = weights(query, application);
-            services.writeEndpoints(query.namespace(), application, endpoint -> {
+        for (String application : only == null ? lists.get().applications() : List.of(only)) {
+            CatalogWeights weights = weights(lists.get(), application);
+            services.writeEndpoints(lists, application, endpoint -> {
                 CatalogEntry entry = new CatalogEntry(endpoint, weights);
                 if (query.state().equals(CatalogQuery.Checks.ANY)
                         || query.state().equals(entry.state())) {
@@ -119,9 +120,10 @@ record CatalogJson(RegistryReader reader, Services services) {
         }
     }
 
-    private void writeInstances(JsonGenerator json, CatalogQuery.Instances query) throws IOException {
-        CatalogWeights weights = weights(query, query.application());
-        services.writeEndpoints(query.namespace(), query.application(), endpoint -> {
+    private void writeInstances(JsonGenerator json, Supplier<CallerList> lists, CatalogQuery.Instances query)
+            throws IOException {
+        CatalogWeights weights = weights(lists.get(), query.application());
+        services.writeEndpoints(lists, query.application(), endpoint -> {
             CatalogEntry entry = new CatalogEntry(endpoint, weights);
             if (entry.matches(query)) {
                 json.writeStartObject();

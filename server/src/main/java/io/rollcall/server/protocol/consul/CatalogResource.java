@@ -180,7 +180,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
     }
 
     private CatalogRequest asked(HttpRequestPacket request) {
-        return CatalogRequest.of(request, node.core().views()::isRemote);
+        return CatalogRequest.of(request, node.reader()::isRemote);
     }
 
     private Reply answer(CatalogRequest asked, CatalogQuery query) {
@@ -234,7 +234,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
     private boolean isWithheld(CatalogQuery query) {
         return !grace.isOver()
                 && !(query instanceof CatalogQuery.MissingKey)
-                && (query.application() == null || catalog.source(query) == null);
+                && (query.application() == null || catalog.version(catalog.list(query), query) == null);
     }
 
     private static Reply restarted() {

@@ -4,10 +4,12 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.protocol.dns.QueryName.Form;
 import io.rollcall.server.protocol.dns.QueryName.Reading;
 import io.rollcall.server.protocol.dns.ServiceRecords.NamedHost;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.routing.Services;
+import io.rollcall.server.registry.view.ListVersion;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.Pollers;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -122,37 +124,37 @@ final class ServiceZone {
             return ResponseCode.NOT_SYNCHRONIZED;
         }
         pollers.polledAndCaches(client, domain.ttl());
+        CallerList list = reader.list(name.namespace());
         // An alias never hides an application, under any reading.
         boolean isApplication = false;
         for (Reading reading : name.readings()) {
-            isApplication |= reader.source(name.namespace(), reading.application()) != null;
+            isApplication |= list.has(reading.application());
         }
         for (Reading reading : name.readings()) {
-            Object source = isApplication
-                    ? reader.source(name.namespace(), reading.application())
-                    : byName.source(name.namespace(), reading.application());
-            if (source != null) {
+            ListVersion version =
+                    isApplication ? list.version(reading.application()) : byName.version(list, reading.application());
+            if (version != null) {
                 callers.read(
                         new CallerTable.Interest(name.namespace(), reading.application(), client, null, "DNS"),
                         domain.ttl());
-                ServiceRecords records = records(name, reading, source);
+                ServiceRecords records = records(list, name, reading, version);
                 return write(records, name, reading.form(), type, client, out)
                         ? ResponseCode.OK
-                        : absent(name, records.isKnown);
+                        : absent(list, name, records.isKnown);
             }
         }
-        return absent(name, false);
+        return absent(list, name, false);
     }
 
-    private ResponseCode absent(QueryName.Service name, boolean isKnown) {
+    private ResponseCode absent(CallerList list, QueryName.Service name, boolean isKnown) {
         // NXDOMAIN would tell resolvers that no name below this one exists either (RFC 8020).
-        if (name.isBranch() || hasNamesBelow(name)) {
+        if (name.isBranch() || hasNamesBelow(list, name)) {
             return ResponseCode.OK;
         }
         return isKnown || grace.isOver() ? ResponseCode.NO_SUCH_NAME : ResponseCode.RESTARTED;
     }
 
-    private ServiceRecords records(QueryName.Service name, Reading reading, Object source) {
+    private ServiceRecords records(CallerList list, QueryName.Service name, Reading reading, ListVersion version) {
         Namespace namespace = name.namespace();
         String scope = reading.form() == Form.SRV_BELOW ? name.scope() : "";
         String key = namespace.isPublic() && reading.tags().isEmpty() && scope.isEmpty()
@@ -160,9 +162,9 @@ final class ServiceZone {
                 : namespace + "/" + reading.application() + reading.tags() + scope;
         return services.get(
                 key,
-                source,
+                version,
                 grant -> new ServiceRecords(
-                        byName.endpoints(namespace, reading.application()), reading.tags(), scope, domain, grant));
+                        byName.endpoints(list, reading.application()), reading.tags(), scope, domain, grant));
     }
 
     /** Returns false if the name has no records of any type. */
@@ -221,11 +223,10 @@ final class ServiceZone {
     }
 
     /** Whether the name is the end of an application's name, as {@code acme.cart} is of {@code com.acme.cart}. */
-    private boolean hasNamesBelow(QueryName.Service name) {
-        Namespace namespace = name.namespace();
-        NavigableSet<String> names = dottedNames.get(namespace, reader.source(namespace), grant -> {
+    private boolean hasNamesBelow(CallerList list, QueryName.Service name) {
+        NavigableSet<String> names = dottedNames.get(list.namespace(), list.version(), grant -> {
             NavigableSet<String> found = new TreeSet<>();
-            Stream.concat(reader.applications(namespace).stream(), byName.aliases(namespace).stream())
+            Stream.concat(list.applications().stream(), byName.aliases(list).stream())
                     .filter(application -> application.indexOf('.') >= 0)
                     .forEach(application -> {
                         grant.take(NAME_BYTES + 2L * application.length());

@@ -66,7 +66,7 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
                 .filter(remote -> names.contains(remote.name()) && !remote.equals(read))
                 .filter(remote -> sender == null
                         || sender.mayRead(remote)
-                        || reader.fallbacks().shows(read, remote))
+                        || reader.origins(read).contains(remote))
                 .toList();
         return regions.isEmpty() ? list : new Query.WithRegions(list, regions);
     }

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.InstanceRequest;
@@ -34,7 +35,8 @@ public record EurekaInstanceResource(Registry registry, RegistryReader reader) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response get(@Context InstanceRequest asked, @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance listed = reader.fromElsewhere(asked.key());
+        LiveInstance listed = reader.list(Namespace.of(asked.key())).find(asked.key());
+        // A drained client reads its own status here, also while a fallback hides it.
         return Negotiation.instance(200, reader, listed == null ? registry.own(asked.key()) : listed, accept);
     }
 

@@ -24,7 +24,7 @@ public record LookupResource(RegistryReader reader, CallerTable callers) {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response instance(
             @Context Namespace namespace, @PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
-        return Negotiation.instance(200, reader, reader.firstWithId(namespace, id), accept);
+        return Negotiation.instance(200, reader, reader.list(namespace).firstWithId(id), accept);
     }
 
     /** An unknown address is not an error: the answer has no instances. */

@@ -42,7 +42,7 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
         addNamespaces(page, namespaces);
         addFailovers(page);
         page.gauge("registry_view_version", "Version of the list, which rises with each change")
-                .add(reader.version(Namespace.PUBLIC));
+                .add(reader.list(Namespace.PUBLIC).revision());
         page.counter("registry_renderings_total", "Answers that were rendered, because no current one was cached")
                 .add(reader.eureka().renderings());
         Metric renderTimes = page.histogram(

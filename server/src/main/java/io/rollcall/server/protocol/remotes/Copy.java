@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.registry.compose.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Decides which instances of one remote the view shows, and counts their heap. Confined to the remote's loop, except for
@@ -35,7 +35,6 @@ final class Copy {
     private static final int BYTES_PER_JSON_BYTE = 3;
 
     private final Loop loop;
-    private final Predicate<RegisteredInstance> isCopy;
     private final Consumer<List<InstanceUpdate>> view;
 
     /** All that the client or the view has. */
@@ -50,11 +49,14 @@ final class Copy {
 
     private record Entry(long bytes, boolean isShown) {}
 
-    /** @param isCopy whether the remote has itself borrowed or copied an instance */
-    Copy(Loop loop, Predicate<RegisteredInstance> isCopy, Consumer<List<InstanceUpdate>> view) {
+    Copy(Loop loop, Consumer<List<InstanceUpdate>> view) {
         this.loop = loop;
-        this.isCopy = isCopy;
         this.view = view;
+    }
+
+    /** False if the remote has itself borrowed or copied an instance. Two regions would keep such instances alive. */
+    static boolean isOriginal(RegisteredInstance listed) {
+        return !Origin.isMarked(listed.instance());
     }
 
     long bytes() {
@@ -82,7 +84,7 @@ final class Copy {
                 continue;
             }
             boolean wasShown = forget(key);
-            Entry entry = new Entry(bytesOf(change.instance()), !isCopy.test(change.instance()));
+            Entry entry = new Entry(bytesOf(change.instance()), isOriginal(change.instance()));
             entries.put(key, entry);
             count(entry, 1);
             if (entry.isShown) {
@@ -108,7 +110,7 @@ final class Copy {
      */
     void holdIfRestarted(List<RegisteredInstance> listed) {
         Set<InstanceKey> own = new HashSet<>();
-        listed.stream().filter(isCopy.negate()).forEach(instance -> own.add(instance.key()));
+        listed.stream().filter(Copy::isOriginal).forEach(instance -> own.add(instance.key()));
         if (own.size() * 2L >= shown) {
             return;
         }

@@ -55,10 +55,8 @@ record RemoteCheck(List<Remote> remotes, ServerReader.Factory nacos) {
     private static Finding judge(RemoteAccess access, ServerAddress server, RegistryReply reply) {
         String remote = "Remote " + access.remote().name();
         if (reply instanceof RegistryReply.Listed listed) {
-            long own = listed.applications()
-                    .instances()
-                    .filter(instance -> !Remotes.isCopy(instance))
-                    .count();
+            long own =
+                    listed.applications().instances().filter(Copy::isOriginal).count();
             return Finding.ok(remote + ": " + server + " lists " + own + (own == 1 ? " instance." : " instances."));
         }
         return Finding.problem(

@@ -3,7 +3,6 @@ package io.rollcall.server.protocol.remotes;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.memory.Share;
@@ -12,7 +11,6 @@ import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.ServerReader;
-import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,16 +32,11 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
             RemoteAccess access = RemoteAccess.open(remote, nacos);
             RemoteNamespace namespace = node.core().views().remote(remote.name());
             Loop loop = node.environment().loop("remote-" + remote.name());
-            Copy copy = new Copy(loop, Remotes::isCopy, updates -> updates.forEach(each -> show(namespace, each)));
+            Copy copy = new Copy(loop, updates -> updates.forEach(each -> show(namespace, each)));
             node.budget().report(Share.COPIES, copy::bytes);
             links.add(new RemoteLink(access, limits, node.environment(), loop, copy, namespace::isOccupied));
         }
         return new Remotes(List.copyOf(links));
-    }
-
-    /** Whether the remote has itself borrowed or copied an instance. Two regions would keep such instances alive. */
-    static boolean isCopy(RegisteredInstance listed) {
-        return listed.instance().metadata().containsKey(Origin.KEY);
     }
 
     private static void show(RemoteNamespace namespace, InstanceUpdate update) {

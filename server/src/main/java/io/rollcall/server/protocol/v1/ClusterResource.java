@@ -84,7 +84,7 @@ public record ClusterResource(NodeContext node) {
                 warnings(report, access),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
-                node.core().views().failovers().stream()
+                node.reader().failovers().stream()
                         .filter(each -> sender == null || sender.mayRead(new Namespace(each.namespace())))
                         .toList(),
                 new TreeMap<>(view.counters()));

@@ -48,7 +48,7 @@ public record InstanceResponses(Registry registry, RegistryReader reader) {
     /** The namespace's own instance, also if a fallback hides it, or else the one that it lists from elsewhere. */
     public @Nullable LiveInstance find(InstanceKey key) {
         LiveInstance own = registry.own(key);
-        return own != null ? own : reader.fromElsewhere(key);
+        return own != null ? own : reader.list(Namespace.of(key)).find(key);
     }
 
     public InstanceDocument document(LiveInstance held, @Nullable PersistentEntry entry) {

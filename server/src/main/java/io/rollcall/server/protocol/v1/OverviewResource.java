@@ -44,13 +44,14 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
             @Context Request request) {
         boolean onlyOwn = Parameters.flag("own", own).orElse(false);
         String name = InstanceKey.appName(app);
-        if (reader.source(namespace, name) == null) {
+        if (!reader.list(namespace).has(name)) {
             throw new ProblemException(404, "No such application", "no instance of '" + name + "' is here");
         }
         boolean showsAuthors = HistoryResource.showsAuthors(request);
         return JsonResponse.streamed(out -> {
-            PinnedList<LiveInstance> instances =
-                    onlyOwn ? reader.own().pinnedInstances(namespace, name) : reader.pinnedInstances(namespace, name);
+            PinnedList<LiveInstance> instances = onlyOwn
+                    ? reader.own().pinnedInstances(namespace, name)
+                    : reader.list(namespace).pinnedInstances(name);
             List<ListedInstance> listed = new InstanceReport(registry, showsAuthors).of(instances);
             instances.whilePinned(() -> Documents.write(out, new ApplicationDocument(name, listed)));
         });

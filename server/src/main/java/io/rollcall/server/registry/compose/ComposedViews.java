@@ -68,8 +68,12 @@ public final class ComposedViews {
                 .toList();
     }
 
-    public Fallbacks fallbacks() {
-        return fallbacks;
+    /** The namespaces whose instances callers of a namespace may get: that namespace, then its fallbacks. */
+    public List<Namespace> origins(Namespace namespace) {
+        List<Namespace> lenders = fallbacks.of(namespace);
+        return lenders.isEmpty()
+                ? List.of(namespace)
+                : Stream.concat(Stream.of(namespace), lenders.stream()).toList();
     }
 
     /** Whether a namespace can show instances that no write stream of its own explains. */

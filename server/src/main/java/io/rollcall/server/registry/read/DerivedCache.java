@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.registry.view.ListVersion;
 import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,7 +16,7 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches what a protocol derives from the view. A value is valid as long as its source is the same object, so it is
+ * Caches what a protocol derives from the view. A value is valid as long as its version is the same object, so it is
  * never stale. Thread-safe.
  */
 public final class DerivedCache<K, V> {
@@ -32,12 +33,12 @@ public final class DerivedCache<K, V> {
     private final Cache<K, Entry<V>> entries;
 
     /**
-     * The source is weak, so that a rarely used value does not keep an old view in memory.
+     * The version is weak, so that a rarely used value does not keep an old view in memory.
      *
      * @param value null if the budget refused it
      * @param neededBytes what the refused attempt had asked for
      */
-    private record Entry<V>(WeakReference<Object> source, @Nullable V value, int bytes, long neededBytes) {}
+    private record Entry<V>(WeakReference<ListVersion> version, @Nullable V value, int bytes, long neededBytes) {}
 
     DerivedCache(HeapBudget budget, LongSupplier capacity, ToLongBiFunction<K, V> bytes) {
         this.budget = budget;
@@ -54,19 +55,19 @@ public final class DerivedCache<K, V> {
     /**
      * Returns the value of a key. If it is missing, one thread derives it and the others wait for the result.
      *
-     * @param source from {@link RegistryReader#source}
+     * @param version of the same {@link CallerList} that {@code derive} reads
      * @param derive takes from the grant what it builds, and must not leave an instance of the view in the value
      * @throws NoRoomException if the budget refuses the grant. Further calls fail at once until there is more room.
      */
-    public V get(K key, Object source, Function<Grant, V> derive) {
-        V known = ready(key, source);
+    public V get(K key, ListVersion version, Function<Grant, V> derive) {
+        V known = ready(key, version);
         if (known != null) {
             return known;
         }
         try (Grant grant = new Grant(budget)) {
             AtomicReference<NoRoomException> refused = new AtomicReference<>();
             Entry<V> made = entries.asMap().compute(key, (unused, other) -> {
-                boolean isCurrent = other != null && other.source.refersTo(source);
+                boolean isCurrent = other != null && other.version.refersTo(version);
                 if (isCurrent && other.value != null) {
                     return other;
                 }
@@ -76,10 +77,10 @@ public final class DerivedCache<K, V> {
                         grant.giveBack(other.neededBytes);
                     }
                     V value = derive.apply(grant);
-                    return entry(source, value, bytes.applyAsLong(key, value), 0);
+                    return entry(version, value, bytes.applyAsLong(key, value), 0);
                 } catch (NoRoomException noRoom) {
                     refused.set(noRoom);
-                    return entry(source, null, REFUSED_KEY_BYTES, noRoom.neededBytes());
+                    return entry(version, null, REFUSED_KEY_BYTES, noRoom.neededBytes());
                 }
             });
             V value = Objects.requireNonNull(made).value;
@@ -91,21 +92,21 @@ public final class DerivedCache<K, V> {
     }
 
     /** Like {@link #get}, but never derives or waits: returns null if the cache has no current value. */
-    public @Nullable V ready(K key, Object source) {
+    public @Nullable V ready(K key, ListVersion version) {
         Entry<V> known = entries.getIfPresent(key);
-        return known != null && known.source.refersTo(source) ? known.value : null;
+        return known != null && known.version.refersTo(version) ? known.value : null;
     }
 
-    /** The value that was derived last, from whatever source. A derivation can reuse its unchanged parts. */
+    /** The value that was derived last, from whatever version. A derivation can reuse its unchanged parts. */
     public @Nullable V last(K key) {
         Entry<V> known = entries.getIfPresent(key);
         return known == null ? null : known.value;
     }
 
-    private Entry<V> entry(Object source, @Nullable V value, long valueBytes, long neededBytes) {
+    private Entry<V> entry(ListVersion version, @Nullable V value, long valueBytes, long neededBytes) {
         int size = (int) Math.min(Integer.MAX_VALUE, ENTRY_BYTES + valueBytes);
         usedBytes.addAndGet(size);
-        return new Entry<>(new WeakReference<>(source), value, size, neededBytes);
+        return new Entry<>(new WeakReference<>(version), value, size, neededBytes);
     }
 
     /** The bytes that this cache may hold now. */

@@ -19,6 +19,7 @@ import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.ListVersion;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renders lists and instances in Eureka's formats. An answer is rendered once for each view, query and format, and cached
- * until its source is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it
+ * until its version is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it
  * is sent. Thread-safe.
  */
 public final class EurekaLists {
@@ -55,13 +56,13 @@ public final class EurekaLists {
     private record Key(Query query, Rendering rendering) {}
 
     /**
-     * The source is weak, because a rarely requested answer would otherwise keep a whole old view in memory.
+     * The version is weak, because a rarely requested answer would otherwise keep a whole old view in memory.
      *
      * @param answer null if it must be streamed
      */
-    private record Rendered(WeakReference<Object> source, Answer.@Nullable Whole answer, boolean recompressed) {
-        boolean isOf(Object current) {
-            return source.refersTo(current);
+    private record Rendered(WeakReference<ListVersion> version, Answer.@Nullable Whole answer, boolean recompressed) {
+        boolean isOf(ListVersion current) {
+            return version.refersTo(current);
         }
     }
 
@@ -117,7 +118,7 @@ public final class EurekaLists {
         // One thread renders, and the others wait for its result.
         Rendered made = answers.asMap().compute(new Key(query, rendering), (unused, other) -> {
             RegistryView view = view(query);
-            Object now = source(query, view);
+            ListVersion now = version(query, view);
             if (now == null || (other != null && other.isOf(now))) {
                 return now == null ? null : other;
             }
@@ -126,7 +127,7 @@ public final class EurekaLists {
         if (made != null && made.answer != null) {
             return made.answer;
         }
-        return source(query, view(query)) == null ? null : out -> stream(query, rendering, out);
+        return version(query, view(query)) == null ? null : out -> stream(query, rendering, out);
     }
 
     /** Takes the view only now, so that an answer keeps none while it waits for a thread. */
@@ -138,20 +139,20 @@ public final class EurekaLists {
     /** In its own method, so that the stack of a waiting thread has no reference to the view. */
     private AnswerRenderer.Plan currentPlan(Query query, Rendering rendering) {
         RegistryView view = view(query);
-        if (source(query, view) == null) {
+        if (version(query, view) == null) {
             throw new ProblemException(404, "No such application", "its last instance has just left");
         }
         return renderer.plan(plain(query), rendering, view);
     }
 
     /** Returns null if other answers that are being rendered leave no room for this one. */
-    private @Nullable Rendered render(AnswerRenderer.Plan plan, Rendering rendering, Object source) {
+    private @Nullable Rendered render(AnswerRenderer.Plan plan, Rendering rendering, ListVersion version) {
         long begin = publisher.nanos();
         try {
             Answer.Whole whole = plan.isWorthKeeping() ? collector.collect(plan.content()) : null;
-            return new Rendered(new WeakReference<>(source), whole, false);
+            return new Rendered(new WeakReference<>(version), whole, false);
         } catch (AnswerCollector.MustStreamException noRoom) {
-            return noRoom.isTooLarge ? new Rendered(new WeakReference<>(source), null, false) : null;
+            return noRoom.isTooLarge ? new Rendered(new WeakReference<>(version), null, false) : null;
         } finally {
             Objects.requireNonNull(renderTimes.get(rendering.format())).add(publisher.nanos() - begin);
         }
@@ -159,9 +160,9 @@ public final class EurekaLists {
 
     /** The same, but never renders: returns null if the cache has no current answer. */
     public @Nullable Answer ready(Query query, Rendering rendering) {
-        Object source = source(query, view(query));
+        ListVersion version = version(query, view(query));
         Rendered kept = answers.getIfPresent(new Key(query, rendering));
-        return kept != null && source != null && kept.isOf(source) ? kept.answer : null;
+        return kept != null && version != null && kept.isOf(version) ? kept.answer : null;
     }
 
     /** A query without its regions. */
@@ -177,7 +178,7 @@ public final class EurekaLists {
     }
 
     /** Returns the part of the view that an answer depends on. The answer changes only if this object is replaced. */
-    private static @Nullable Object source(Query query, RegistryView view) {
+    private static @Nullable ListVersion version(Query query, RegistryView view) {
         if (plain(query) instanceof Query.Delta) {
             return view;
         }
@@ -207,7 +208,7 @@ public final class EurekaLists {
         byte[] smaller = GzipRecompressor.recompress(original, goOn);
         if (smaller != null || goOn.getAsBoolean()) {
             Answer.Whole kept = new Answer.Whole(outsideHeap.hold(smaller == null ? original : smaller));
-            answers.asMap().replace(FULL, cached, new Rendered(cached.source, kept, true));
+            answers.asMap().replace(FULL, cached, new Rendered(cached.version, kept, true));
         }
     }
 

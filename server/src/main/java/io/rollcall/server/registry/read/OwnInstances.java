@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * The instances of each namespace without what it borrows, for writes, limits, metrics and diagnosis. Answers to callers
- * must come from the {@link RegistryReader}, or they miss a fallback. Thread-safe.
+ * must come from a {@link CallerList}, or they miss a fallback. Thread-safe.
  */
 public final class OwnInstances {
     private final ViewPublisher publisher;

@@ -4,9 +4,12 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
+import io.rollcall.server.registry.read.PinnedEndpoints;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.server.registry.view.ListVersion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +22,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,50 +35,48 @@ public final class Services {
     /** The heap of an alias or of one of its instances, apart from the characters. */
     private static final int ENTRY_BYTES = 150;
 
-    private final RegistryReader reader;
     private final DerivedCache<Namespace, Aliases> aliases;
 
     /** @param ids the instances of each alias in upper case, by application */
     private record Aliases(Map<String, Map<String, Set<String>>> ids, long bytes) {}
 
     public Services(RegistryReader reader) {
-        this.reader = reader;
         this.aliases = reader.newCache((namespace, found) -> found.bytes);
     }
 
-    /** The object that is replaced when the instances of a name may have changed; null if it has none. */
-    public @Nullable Object source(Namespace namespace, String name) {
-        Object application = reader.source(namespace, name);
+    /** The version of the instances of a name; null if it has none. */
+    public @Nullable ListVersion version(CallerList list, String name) {
+        ListVersion application = list.version(name);
         if (application != null) {
             return application;
         }
-        Object all = reader.source(namespace);
+        ListVersion all = list.version();
         try {
-            return index(namespace).ids.containsKey(upper(name)) ? all : null;
+            return index(list).ids.containsKey(upper(name)) ? all : null;
         } catch (NoRoomException refused) {
             // The name may exist. A read of its instances reports the refusal.
             return all;
         }
     }
 
-    /** Whether {@link #source} can answer without a search of the namespace. */
-    public boolean isReady(Namespace namespace, String name) {
-        return reader.source(namespace, name) != null
-                || reader.applicationCount(namespace) == 0
-                || aliases.ready(namespace, reader.source(namespace)) != null;
+    /** Whether {@link #version} can answer without a search of the namespace. */
+    public boolean isReady(CallerList list, String name) {
+        return list.has(name)
+                || list.applicationCount() == 0
+                || aliases.ready(list.namespace(), list.version()) != null;
     }
 
     /** The aliases in upper case. */
-    public Set<String> aliases(Namespace namespace) {
-        return index(namespace).ids.keySet();
+    public Set<String> aliases(CallerList list) {
+        return index(list).ids.keySet();
     }
 
-    /** Like {@link RegistryReader#endpoints}. */
-    public Iterable<Endpoint> endpoints(Namespace namespace, String name) {
-        if (reader.source(namespace, name) != null) {
-            return reader.endpoints(namespace, name);
+    /** Like {@link CallerList#endpoints}. */
+    public Iterable<Endpoint> endpoints(CallerList list, String name) {
+        if (list.has(name)) {
+            return list.endpoints(name);
         }
-        Map<String, Set<String>> parts = ofAlias(namespace, name);
+        Map<String, Set<String>> parts = ofAlias(list, name);
         // The iterator of a flattened stream would buffer all endpoints of an application.
         return () -> new Iterator<>() {
             private final Iterator<Map.Entry<String, Set<String>>> rest =
@@ -85,7 +87,7 @@ public final class Services {
             public boolean hasNext() {
                 while (!part.hasNext() && rest.hasNext()) {
                     Map.Entry<String, Set<String>> next = rest.next();
-                    part = reader.endpoints(namespace, next.getKey()).stream()
+                    part = list.endpoints(next.getKey()).stream()
                             .filter(endpoint -> next.getValue().contains(endpoint.id()))
                             .iterator();
                 }
@@ -102,15 +104,19 @@ public final class Services {
         };
     }
 
-    /** Like {@link RegistryReader#writeEndpoints}. */
-    public void writeEndpoints(Namespace namespace, String name, RegistryReader.EndpointWriter writer)
+    /**
+     * Passes the {@link #endpoints} to a writer that may wait for its client.
+     *
+     * @param lists asked again for each application, so that no list stays in memory during a wait
+     */
+    public void writeEndpoints(Supplier<CallerList> lists, String name, PinnedEndpoints.Writer writer)
             throws IOException {
-        if (reader.source(namespace, name) != null) {
-            reader.writeEndpoints(namespace, name, writer);
+        if (lists.get().has(name)) {
+            lists.get().pinnedEndpoints(name).writeTo(writer);
             return;
         }
-        for (Map.Entry<String, Set<String>> part : ofAlias(namespace, name).entrySet()) {
-            reader.writeEndpoints(namespace, part.getKey(), endpoint -> {
+        for (Map.Entry<String, Set<String>> part : ofAlias(lists.get(), name).entrySet()) {
+            lists.get().pinnedEndpoints(part.getKey()).writeTo(endpoint -> {
                 if (part.getValue().contains(endpoint.id())) {
                     writer.write(endpoint);
                 }
@@ -118,22 +124,22 @@ public final class Services {
         }
     }
 
-    private Map<String, Set<String>> ofAlias(Namespace namespace, String name) {
-        return index(namespace).ids.getOrDefault(upper(name), Map.of());
+    private Map<String, Set<String>> ofAlias(CallerList list, String name) {
+        return index(list).ids.getOrDefault(upper(name), Map.of());
     }
 
-    private Aliases index(Namespace namespace) {
+    private Aliases index(CallerList list) {
         // Callers choose the namespace, so an empty one gets no entry in the cache.
-        return reader.applicationCount(namespace) == 0
+        return list.applicationCount() == 0
                 ? new Aliases(Map.of(), 0)
-                : aliases.get(namespace, reader.source(namespace), grant -> search(namespace, grant));
+                : aliases.get(list.namespace(), list.version(), grant -> search(list, grant));
     }
 
-    private Aliases search(Namespace namespace, Grant grant) {
+    private Aliases search(CallerList list, Grant grant) {
         Map<String, Map<String, Set<String>>> ids = new HashMap<>();
         long bytes = ENTRY_BYTES;
-        for (String application : reader.applications(namespace)) {
-            for (LiveInstance instance : reader.instances(namespace.stored(application))) {
+        for (String application : list.applications()) {
+            for (LiveInstance instance : list.instances(application)) {
                 for (String alias : aliasesOf(application, instance.encoded().vips())) {
                     long more = 2L
                             * (ENTRY_BYTES

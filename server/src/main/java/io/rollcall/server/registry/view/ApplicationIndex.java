@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Look-ups ignore the namespace of a name, so that an index can hold borrowed applications.
  */
-public final class ApplicationIndex {
+public final class ApplicationIndex implements ListVersion {
     private static final int ROWS = 256;
     private static final ApplicationView[] NONE = {};
 

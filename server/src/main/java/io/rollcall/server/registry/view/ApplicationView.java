@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One application as clients see it. Immutable. */
-public final class ApplicationView {
+public final class ApplicationView implements ListVersion {
 
     private static final long MIX = 0x9E3779B97F4A7C15L;
 

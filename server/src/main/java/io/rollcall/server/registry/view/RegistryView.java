@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param flipped the applications, without the namespace, that recently gained their first or lost their last instance
  *     that is UP. Only fallbacks need them, so the set is empty in a namespace that neither lends nor borrows.
  */
-public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent, Set<String> flipped) {
+public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent, Set<String> flipped)
+        implements ListVersion {
     public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE, Set.of());
 
     RegistryView with(ChangeBatch batch) {

@@ -73,7 +73,7 @@ final class CatchUp {
 
     /** The changes between a token and a round; empty if the watcher needs a full snapshot. */
     Optional<Frames<WatchFilter.Change>> since(WatchToken since, WatcherGroup group, Round now) {
-        if (now.derived().containsKey(group.filter.namespace())) {
+        if (now.list(group.filter.namespace()).isDerived()) {
             WatchToken current = group.token(now);
             return since.filter() == current.filter() && since.hasSamePosition(current)
                     ? Optional.of(group.missed(Set.of(), since, now, json))

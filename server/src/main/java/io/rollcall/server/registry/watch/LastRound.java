@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The round that the next one is compared with. While the node may not be read, no round replaces it, so it pins its
- * views as a slow reader does. Confined to the hub's loop.
+ * lists as a slow reader does. Confined to the hub's loop.
  */
 final class LastRound {
 
@@ -26,12 +26,12 @@ final class LastRound {
         round = next;
     }
 
-    /** Pins the views of the round. Returns false once the budget has revoked them; the caller must then drop it. */
+    /** Pins the lists of the round. Returns false once the budget has revoked them; the caller must then drop it. */
     boolean keep() {
         if (round != null && blocks == null) {
             blocks = round.pins()
-                    .ofBlocks(round.views().values().stream()
-                            .flatMap(view -> view.blocks(application -> true).stream())
+                    .ofBlocks(round.lists().values().stream()
+                            .flatMap(list -> list.blocks(application -> true).stream())
                             .toList());
             pin = blocks.pin();
         }

@@ -4,7 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.read.CallerList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -60,17 +60,17 @@ public record WatchFilter(
     record Change(InstanceKey key, @Nullable LiveInstance now, boolean isNew) {}
 
     /**
-     * Lists the changes of {@code keys} since the view {@code before}. If that is null, the watcher gets a removal even
+     * Lists the changes of {@code keys} since the list {@code before}. If that is null, the watcher gets a removal even
      * for an instance that it never knew.
      */
-    List<Change> changes(Collection<InstanceKey> keys, @Nullable RegistryView before, RegistryView now) {
+    List<Change> changes(Collection<InstanceKey> keys, @Nullable CallerList before, CallerList now) {
         List<Change> changes = new ArrayList<>();
         for (InstanceKey key : keys) {
             if (!namespace.contains(key) || !wantsApplication(key.app())) {
                 continue;
             }
-            LiveInstance was = before == null ? null : wanted(before.get(key));
-            LiveInstance is = wanted(now.get(key));
+            LiveInstance was = before == null ? null : wanted(before.find(key));
+            LiveInstance is = wanted(now.find(key));
             boolean same = is == null ? was == null : was != null && isSame(was, is);
             if (before == null || !same) {
                 changes.add(new Change(key, is, before != null && was == null));

@@ -347,7 +347,9 @@ public final class WatchHub implements Audience {
                 sendRound();
             }
             Set<Watcher> open = watchers.all();
-            open.removeIf(watcher -> !source.shows(watcher.request.filter().namespace(), namespace));
+            open.removeIf(watcher -> !source.reader()
+                    .origins(watcher.request.filter().namespace())
+                    .contains(namespace));
             new DeliveryCheck(open, loop, until, result).start();
         });
         return result;

@@ -5,14 +5,12 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.replica.ReaderPosition;
 import io.rollcall.replication.replica.Replica;
-import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.persistent.PersistentEntries;
-import io.rollcall.server.registry.read.ViewPins;
-import io.rollcall.server.registry.view.RegistryView;
+import io.rollcall.server.registry.read.CallerList;
+import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,8 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class WatchSource {
     private final ViewPublisher publisher;
-    private final ComposedViews composed;
-    private final ViewPins pins;
+    private final RegistryReader reader;
     private final Replica replica;
     private final PersistentEntries entries;
     private final BooleanSupplier mayBeRead;
@@ -42,14 +39,12 @@ public final class WatchSource {
     /** @param mayBeRead whether this node is synchronized with its peers; watchers get no instances before */
     public WatchSource(
             ViewPublisher publisher,
-            ComposedViews composed,
-            ViewPins pins,
+            RegistryReader reader,
             Replica replica,
             PersistentEntries entries,
             BooleanSupplier mayBeRead) {
         this.publisher = publisher;
-        this.composed = composed;
-        this.pins = pins;
+        this.reader = reader;
         this.replica = replica;
         this.entries = entries;
         this.mayBeRead = mayBeRead;
@@ -76,9 +71,8 @@ public final class WatchSource {
         return entries;
     }
 
-    /** Whether watchers of one namespace may see instances of another. */
-    boolean shows(Namespace watched, Namespace origin) {
-        return composed.fallbacks().shows(watched, origin);
+    RegistryReader reader() {
+        return reader;
     }
 
     String node() {
@@ -102,13 +96,10 @@ public final class WatchSource {
             ReaderPosition position = snapshot.position();
             // Last, so that a failure above does not lose the changed keys.
             publisher.locked(() -> {
-                Map<Namespace, RegistryView> views =
-                        watched.stream().collect(Collectors.toMap(name -> name, composed::current));
-                Map<Namespace, List<Namespace>> derived = watched.stream()
-                        .filter(composed::isDerived)
-                        .collect(Collectors.toMap(name -> name, composed.fallbacks()::of));
+                Map<Namespace, CallerList> lists =
+                        watched.stream().collect(Collectors.toMap(name -> name, reader::list));
                 captured[0] = new Round(
-                        number, changedKeys, views, derived, pins, position, entries.seq(), minute, changedAt);
+                        number, changedKeys, lists, reader.pins(), position, entries.seq(), minute, changedAt);
                 changedKeys = new HashMap<>();
             });
         });

@@ -42,8 +42,8 @@ final class WatcherGroup {
     }
 
     WatchToken token(Round round) {
-        if (round.derived().containsKey(filter.namespace())) {
-            long digest = round.view(filter.namespace()).digest(filter::wantsApplication);
+        if (round.list(filter.namespace()).isDerived()) {
+            long digest = round.list(filter.namespace()).digest(filter::wantsApplication);
             return WatchToken.ofContent(fingerprint, round.minute(), digest);
         }
         return new WatchToken(fingerprint, round.minute(), round.position(), round.raft(), round.raft());
@@ -53,24 +53,24 @@ final class WatcherGroup {
     Optional<Frames<?>> changes(Round before, Round now, WatchJson json) {
         Namespace namespace = filter.namespace();
         // Without an earlier view, all watchers of the namespace are still joining.
-        if (!before.views().containsKey(namespace)) {
+        if (!before.lists().containsKey(namespace)) {
             return Optional.empty();
         }
-        Set<InstanceKey> keys = now.changedSince(before, namespace);
-        List<WatchFilter.Change> changes = filter.changes(keys, before.view(namespace), now.view(namespace));
+        Set<InstanceKey> keys = now.list(namespace).changedSince(before.list(namespace), now.keys());
+        List<WatchFilter.Change> changes = filter.changes(keys, before.list(namespace), now.list(namespace));
         return changes.isEmpty() ? Optional.empty() : Optional.of(frames(changes, token(before), now, json));
     }
 
     /** The current state of {@code keys}, for a watcher that resumes with a token. */
     Frames<WatchFilter.Change> missed(Set<InstanceKey> keys, WatchToken since, Round now, WatchJson json) {
-        return frames(filter.changes(keys, null, now.view(filter.namespace())), since, now, json);
+        return frames(filter.changes(keys, null, now.list(filter.namespace())), since, now, json);
     }
 
     private Frames<WatchFilter.Change> frames(
             List<WatchFilter.Change> changes, WatchToken since, Round now, WatchJson json) {
         WatchToken token = token(now);
         // No hash describes the content between two frames, so this token matches none.
-        WatchToken partial = now.derived().containsKey(filter.namespace())
+        WatchToken partial = now.list(filter.namespace()).isDerived()
                 ? WatchToken.ofContent(fingerprint, now.minute(), -1)
                 : since.onTheWayTo(token);
         return new Frames<>(
@@ -86,7 +86,7 @@ final class WatcherGroup {
         if (shared == null) {
             WatchToken token = token(now);
             Frames<Block> frames = new Frames<>(
-                    now.pins().ofBlocks(now.view(filter.namespace()).blocks(filter::wantsApplication)),
+                    now.pins().ofBlocks(now.list(filter.namespace()).blocks(filter::wantsApplication)),
                     (block, to) -> json.add(filter, block.instances(), to),
                     format.snapshot(token.text()));
             shared = new Snapshot(now.number(), token, nanos, frames, frames.pin());

@@ -106,7 +106,7 @@ class ReadLimitsTest {
                 .isEqualTo("{\"big\":[\"traefik.enable=true\",\"zone-east\"]}");
         assertThat(node.json("/v1/health/service/big").at("/0/Service/Meta")).hasSize(902);
         Endpoint endpoint =
-                node.node.reader().endpoints(Namespace.PUBLIC, "big").get(0);
+                node.node.reader().list(Namespace.PUBLIC).endpoints("big").get(0);
         assertThat(endpoint.routingMetadata()).containsOnlyKeys("zone", "traefik.enable");
     }
 }

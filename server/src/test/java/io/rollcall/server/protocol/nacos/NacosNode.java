@@ -92,7 +92,7 @@ final class NacosNode implements HttpTarget, AutoCloseable {
     }
 
     List<String> ids(String application) {
-        return local.node.reader().endpoints(Namespace.PUBLIC, application).stream()
+        return local.node.reader().list(Namespace.PUBLIC).endpoints(application).stream()
                 .map(Endpoint::id)
                 .toList();
     }

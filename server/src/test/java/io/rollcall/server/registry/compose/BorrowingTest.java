@@ -107,8 +107,10 @@ class BorrowingTest {
         change(cart.key("CART", "laptop"), InstanceStatus.UP, ActionType.ADDED);
 
         assertThat(views.current(new Namespace("dev-1"))).isSameAs(views.current(new Namespace("dev-2")));
-        assertThat(reader.source(cart, "orders")).isNotNull().isSameAs(reader.source(new Namespace("dev-1"), "orders"));
-        assertThat(reader.applications(cart)).containsExactly("CART", "ORDERS");
+        assertThat(reader.list(cart).version("orders"))
+                .isNotNull()
+                .isSameAs(reader.list(new Namespace("dev-1")).version("orders"));
+        assertThat(reader.list(cart).applications()).containsExactly("CART", "ORDERS");
         assertThat(reader.own().instances(cart.stored("orders"))).isEmpty();
         assertThat(reader.own().size(cart)).isEqualTo(1);
     }

@@ -52,6 +52,16 @@ class FallbackTest {
     }
 
     @Test
+    void a_drained_client_reads_its_own_status_while_the_fallback_hides_it() {
+        node.override(node.register("ORDERS", "in-east"), InstanceStatus.OUT_OF_SERVICE);
+
+        assertThat(node.json("/eureka/apps/ORDERS/in-east")
+                        .at("/instance/status")
+                        .asText())
+                .isEqualTo("OUT_OF_SERVICE");
+    }
+
+    @Test
     void the_catalog_finds_a_borrowed_instance_by_its_virtual_address() {
         west.put(new RegisteredInstance(
                 LocalNode.instance("TILL-BLUE", "blue").withVips(new Vips("till", null)), Registration.NONE));

@@ -49,18 +49,20 @@ class ChangeFeedTest {
     @Test
     void endpoints_are_the_same_object_until_their_application_changes() {
         publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
-        List<Endpoint> before = reader.endpoints(Namespace.PUBLIC, "orders");
+        List<Endpoint> before = reader.list(Namespace.PUBLIC).endpoints("orders");
 
         publisher.changed(shown("BILLING", "b", InstanceStatus.UP));
-        assertThat(reader.endpoints(Namespace.PUBLIC, "ORDERS")).isSameAs(before);
+        assertThat(reader.list(Namespace.PUBLIC).endpoints("ORDERS")).isSameAs(before);
 
         publisher.changed(shown("ORDERS", "a", InstanceStatus.DOWN));
-        assertThat(reader.endpoints(Namespace.PUBLIC, "ORDERS")).singleElement().satisfies(endpoint -> {
-            assertThat(endpoint.status()).isEqualTo(InstanceStatus.DOWN);
-            assertThat(endpoint.hostName()).isEqualTo("host-a");
-            assertThat(endpoint.port().number()).isEqualTo(8080);
-            assertThat(endpoint.ephemeral()).isTrue();
-        });
+        assertThat(reader.list(Namespace.PUBLIC).endpoints("ORDERS"))
+                .singleElement()
+                .satisfies(endpoint -> {
+                    assertThat(endpoint.status()).isEqualTo(InstanceStatus.DOWN);
+                    assertThat(endpoint.hostName()).isEqualTo("host-a");
+                    assertThat(endpoint.port().number()).isEqualTo(8080);
+                    assertThat(endpoint.ephemeral()).isTrue();
+                });
     }
 
     @Test
@@ -68,13 +70,13 @@ class ChangeFeedTest {
         publisher.changed(shown("ORDERS", "a", InstanceStatus.UP));
         publisher.changed(shown(DEV.stored("billing"), "b", InstanceStatus.UP));
 
-        assertThat(reader.applications(DEV)).containsExactly("BILLING");
-        assertThat(reader.applications(Namespace.PUBLIC)).containsExactly("ORDERS");
-        assertThat(reader.endpoints(DEV, "billing"))
+        assertThat(reader.list(DEV).applications()).containsExactly("BILLING");
+        assertThat(reader.list(Namespace.PUBLIC).applications()).containsExactly("ORDERS");
+        assertThat(reader.list(DEV).endpoints("billing"))
                 .extracting(Endpoint::application)
                 .containsExactly("BILLING");
-        assertThat(reader.endpoints(DEV, "orders")).isEmpty();
-        assertThat(reader.endpoints(Namespace.PUBLIC, "DEV/BILLING")).isEmpty();
+        assertThat(reader.list(DEV).endpoints("orders")).isEmpty();
+        assertThat(reader.list(Namespace.PUBLIC).endpoints("DEV/BILLING")).isEmpty();
         assertThat(reader.own().namespaces()).containsOnlyKeys(DEV, Namespace.PUBLIC);
 
         publisher.changed(shown(DEV.stored("billing"), "b", InstanceStatus.UP).deleted(2));

@@ -8,10 +8,12 @@ import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
+import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.DerivedCache;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.server.registry.view.ListVersion;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
@@ -82,7 +84,12 @@ public final class ServiceListings {
     }
 
     public boolean hasInstances(Service service) {
-        return reader.source(service.namespace(), service.name().vip()) != null;
+        return reader.list(service.namespace()).has(service.name().vip());
+    }
+
+    /** The namespaces whose changes can concern the listings of a namespace. */
+    public List<Namespace> origins(Namespace namespace) {
+        return reader.origins(namespace);
     }
 
     private static NacosException restarted() {
@@ -102,8 +109,9 @@ public final class ServiceListings {
     private ServiceListing select(ServiceQuery query, Predicate<RenderedHost> isShown) {
         // Read before the instances, so that a change which this answer misses gets no earlier time.
         long now = millis();
-        RenderedHosts hosts = hosts(query.service());
-        Set<String> held = held(query.service());
+        CallerList list = reader.list(query.service().namespace());
+        RenderedHosts hosts = hosts(list, query.service());
+        Set<String> held = held(list, query.service());
         Set<String> clusters = Arrays.stream(query.clusters().split(",", -1))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
@@ -122,27 +130,32 @@ public final class ServiceListings {
         return wall.millis();
     }
 
-    private RenderedHosts hosts(Service service) {
-        Object source = reader.source(service.namespace(), service.name().vip());
-        if (source == null) {
+    private RenderedHosts hosts(CallerList list, Service service) {
+        ListVersion version = list.version(service.name().vip());
+        if (version == null) {
             return RenderedHosts.NONE;
         }
         String application = service.stored();
         RenderedHosts before = Objects.requireNonNullElse(mapped.last(application), RenderedHosts.NONE);
-        return mapped.get(application, source, grant -> before.changedTo(reader.instances(application), grant));
+        return mapped.get(
+                application,
+                version,
+                grant -> before.changedTo(list.instances(service.name().vip()), grant));
     }
 
     /** Self-preservation holds a borrowed instance in the namespace of its origin. */
-    private Set<String> held(Service service) {
-        return unhealthy.apply(reader.nameAtOrigin(service.stored()));
+    private Set<String> held(CallerList list, Service service) {
+        String application = service.name().vip();
+        Namespace origin = list.origin(application);
+        return origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
     }
 
     /** Finds an instance by address and cluster, also one that is out of service. */
     public Optional<NacosInstance> find(Service service, NacosInstance wanted) {
         requireKnown(service);
-        Set<String> held = held(service);
-        for (Endpoint endpoint :
-                reader.endpoints(service.namespace(), service.name().vip())) {
+        CallerList list = reader.list(service.namespace());
+        Set<String> held = held(list, service);
+        for (Endpoint endpoint : list.endpoints(service.name().vip())) {
             Optional<NacosInstance> found = endpoint.destination().address().equals(wanted.ip())
                     ? InstanceMapping.toNacos(endpoint).filter(host -> host.id().equals(wanted.id()))
                     : Optional.empty();
@@ -156,8 +169,9 @@ public final class ServiceListings {
     /** Counts the instances of a service, and renders the result under a grant. */
     public <T> T summary(Service service, Function<Summary, T> render) {
         requireKnown(service);
-        Set<String> held = held(service);
-        Collection<RenderedHost> hosts = hosts(service).select(host -> true, held);
+        CallerList list = reader.list(service.namespace());
+        Set<String> held = held(list, service);
+        Collection<RenderedHost> hosts = hosts(list, service).select(host -> true, held);
         try (Grant grant = reader.grant()) {
             SortedSet<String> clusters = new TreeSet<>();
             int healthy = 0;
@@ -201,8 +215,9 @@ public final class ServiceListings {
             Function<ServicePage, T> render) {
         requireGraceOver();
         try (Grant grant = reader.grant()) {
-            grant.take((long) NAME_BYTES * reader.applicationCount(namespace));
-            List<String> applications = reader.applications(namespace).stream()
+            CallerList list = reader.list(namespace);
+            grant.take((long) NAME_BYTES * list.applicationCount());
+            List<String> applications = list.applications().stream()
                     .filter(application ->
                             ServiceName.of(application, null).filter(filter).isPresent())
                     .toList();
@@ -211,7 +226,7 @@ public final class ServiceListings {
                     .mapToLong(name -> entryBytes + (long) NAME_CHARACTER_BYTES * name.length())
                     .sum());
             List<ServiceName> services = ofPage.stream()
-                    .flatMap(application -> ServiceName.of(application, vip(namespace, application)).stream())
+                    .flatMap(application -> ServiceName.of(application, vip(list, application)).stream())
                     .toList();
             return render.apply(new ServicePage(applications.size(), services));
         }
@@ -236,8 +251,8 @@ public final class ServiceListings {
         }
     }
 
-    private @Nullable String vip(Namespace namespace, String application) {
-        var instances = reader.instances(namespace.stored(application));
+    private static @Nullable String vip(CallerList list, String application) {
+        var instances = list.instances(application);
         return instances.isEmpty() ? null : instances.get(0).encoded().vips();
     }
 }

@@ -3,7 +3,6 @@ package io.rollcall.server.protocol.nacos.push;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +37,6 @@ public final class PushHub implements Audience {
     private final Loop loop;
     private final WatchHub watches;
     private final long lagTicks;
-    private final Fallbacks fallbacks;
 
     /** By the stored name of the application. */
     private final Map<String, Set<ServiceSubscription>> index = new ConcurrentHashMap<>();
@@ -62,7 +59,6 @@ public final class PushHub implements Audience {
             Loop loop) {
         this.mayBeRead = mayBeRead;
         this.lagTicks = config.get(Keys.LIMIT_WATCHER_LAG).toSeconds();
-        this.fallbacks = config.get(Keys.FALLBACK);
         this.watches = watches;
         this.listings = listings;
         this.memory = memory;
@@ -84,13 +80,11 @@ public final class PushHub implements Audience {
         }
     }
 
-    /** The stored names whose changes concern a subscription: its own, and the same in each fallback. */
+    /** The stored names whose changes concern a subscription. */
     private List<String> sources(ServiceSubscription subscription) {
-        String own = subscription.query.service().stored();
-        return Stream.concat(
-                        Stream.of(own),
-                        fallbacks.of(subscription.namespace()).stream()
-                                .map(fallback -> fallback.stored(Namespace.shown(own))))
+        String application = subscription.query.service().name().vip();
+        return listings.origins(subscription.namespace()).stream()
+                .map(origin -> origin.stored(application))
                 .toList();
     }
 
@@ -174,7 +168,8 @@ public final class PushHub implements Audience {
         loop.execute(() -> {
             queue.waiting(namespace).stream().filter(PassOn.class::isInstance).forEach(Runnable::run);
             Set<Subscriber> open = new HashSet<>(subscribers);
-            open.removeIf(subscriber -> !subscriber.follows(followed -> fallbacks.shows(followed, namespace)));
+            open.removeIf(subscriber ->
+                    !subscriber.follows(followed -> listings.origins(followed).contains(namespace)));
             check(open, open.size(), until, result);
         });
         return result;

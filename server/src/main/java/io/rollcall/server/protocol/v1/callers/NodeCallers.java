@@ -36,8 +36,9 @@ record NodeCallers(
     static NodeCallers find(
             String node, String application, CallerTable known, RegistryReader reader, NodeState state) {
         String name = Namespace.shown(application);
+        Namespace origin = Namespace.ofStored(application);
         Set<String> aliases = new HashSet<>();
-        for (LiveInstance instance : reader.instances(application)) {
+        for (LiveInstance instance : reader.list(origin).instances(name)) {
             aliases.addAll(Services.aliasesOf(name, instance.encoded().vips()));
             aliases.addAll(Services.aliasesOf(name, instance.encoded().secureVips()));
         }
@@ -46,7 +47,8 @@ record NodeCallers(
         Map<String, Set<String>> wholeList = new TreeMap<>();
         BiConsumer<Interest, @Nullable Long> add = (interest, secondsAgo) -> {
             if (!interest.concerns(name, aliases)
-                    || !isServed.computeIfAbsent(interest.namespace(), read -> serves(application, read, reader))) {
+                    || !isServed.computeIfAbsent(
+                            interest.namespace(), read -> reader.list(read).dependsOn(name, origin))) {
                 return;
             }
             String address = interest.address().getHostAddress();
@@ -77,16 +79,6 @@ record NodeCallers(
                 !known.isComplete(),
                 callers.size() > MOST,
                 !state.isSynchronized() || known.lacksLastRun());
-    }
-
-    /** A namespace that could borrow the application does not depend on it while it shows instances of another origin. */
-    private static boolean serves(String application, Namespace read, RegistryReader reader) {
-        Namespace origin = Namespace.ofStored(application);
-        if (read.equals(origin) || !reader.fallbacks().shows(read, origin)) {
-            return read.equals(origin);
-        }
-        List<LiveInstance> shown = reader.instances(read.stored(Namespace.shown(application)));
-        return shown.isEmpty() || origin.contains(shown.get(0).key());
     }
 
     /** Equal for clients that share a row. */

@@ -118,7 +118,7 @@ final class LocalAnswers {
         List<Endpoint> wanted = new ArrayList<>();
         double sum = 0;
         int up = 0;
-        for (Endpoint endpoint : node.reader().endpoints(namespace, app)) {
+        for (Endpoint endpoint : node.reader().list(namespace).endpoints(app)) {
             if (endpoint.status() == InstanceStatus.UP) {
                 sum += endpoint.destination().weight();
                 up++;
@@ -277,7 +277,7 @@ final class LocalAnswers {
                 new InstanceReport(registry, question.showsAuthors()).of(instance));
         ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
         List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, now);
-        if (node.core().views().isDerived(question.scope())) {
+        if (node.reader().list(question.scope()).isDerived()) {
             ClusterDocument cluster = new ClusterResource(node).document(null);
             story = joined(story, Borrowed.story(key.app(), Borrowed.origin(facts.listed()), cluster));
         }

@@ -7,6 +7,7 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.testkit.JsonText;
@@ -27,7 +28,7 @@ class RenderedHostsTest {
 
     private static RenderedHosts changed(RenderedHosts before, String app) {
         try (Grant grant = new Grant(NODE.budget)) {
-            return before.changedTo(NODE.node.reader().instances(app), grant);
+            return before.changedTo(NODE.node.reader().list(Namespace.PUBLIC).instances(app), grant);
         }
     }
 

@@ -1,0 +1,172 @@
+package io.rollcall.server.registry.read;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.memory.PinnedList;
+import io.rollcall.server.registry.compose.ComposedViews;
+import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.view.Block;
+import io.rollcall.server.registry.view.BlockCache;
+import io.rollcall.server.registry.view.Endpoint;
+import io.rollcall.server.registry.view.ListVersion;
+import io.rollcall.server.registry.view.RegistryView;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What callers of one namespace get at one moment: instances of every kind and in any status, own or borrowed. Application
+ * names have no namespace, and may have any letter case. A borrowed instance has the key of its origin, which must not be
+ * used for a write.
+ *
+ * <p>The heap budget does not count the replaced instances that a list keeps in memory. Code that waits for a client must
+ * therefore keep only pinned parts. Immutable.
+ */
+public final class CallerList {
+    private final Namespace namespace;
+    private final RegistryView view;
+    private final ComposedViews views;
+    private final ViewPins pins;
+    private final BlockCache blockForms;
+
+    CallerList(Namespace namespace, ComposedViews views, ViewPins pins, BlockCache blockForms) {
+        this.namespace = namespace;
+        this.view = views.current(namespace);
+        this.views = views;
+        this.pins = pins;
+        this.blockForms = blockForms;
+    }
+
+    public Namespace namespace() {
+        return namespace;
+    }
+
+    /** The sorted names, in upper case. */
+    public List<String> applications() {
+        return view.applications().names().stream().sorted().toList();
+    }
+
+    public int applicationCount() {
+        return view.applications().size();
+    }
+
+    public boolean has(String application) {
+        return application(application) != null;
+    }
+
+    /** Sorted by id; empty if the application does not exist. */
+    public List<LiveInstance> instances(String application) {
+        return view.instances(namespace.stored(application));
+    }
+
+    /**
+     * The {@link #instances} in parsed form. The result parses a few at a time while it is iterated. A caller that collects
+     * something for each instance needs a {@link RegistryReader#grant} first.
+     */
+    public List<Endpoint> endpoints(String application) {
+        ApplicationView found = application.isBlank() ? null : application(application);
+        return found == null ? List.of() : found.endpoints(blockForms);
+    }
+
+    /** The {@link #instances} for a read that may wait for its client. */
+    public PinnedList<LiveInstance> pinnedInstances(String application) {
+        return pins.of(instances(application), shown -> shown);
+    }
+
+    /** The {@link #endpoints} for a read that may wait for its client. */
+    public PinnedEndpoints pinnedEndpoints(String application) {
+        ApplicationView found = application(application);
+        return new PinnedEndpoints(pins.ofBlocks(found == null ? List.of() : found.blocks()), blockForms);
+    }
+
+    /** The instance under a stored key of this namespace. Null also for an own instance that a fallback hides. */
+    public @Nullable LiveInstance find(InstanceKey key) {
+        return view.get(key);
+    }
+
+    public @Nullable LiveInstance firstWithId(String id) {
+        return view.firstWithId(id);
+    }
+
+    /** The namespace that supplies an application; null if the application does not exist. */
+    public @Nullable Namespace origin(String application) {
+        return view.origin(namespace.stored(application));
+    }
+
+    /**
+     * Whether callers of an application rely on its instances in {@code other}. They always rely on their own namespace,
+     * and on a fallback unless another namespace supplies the application.
+     */
+    public boolean dependsOn(String application, Namespace other) {
+        Namespace origin = origin(application);
+        return other.equals(namespace)
+                || (origin == null ? views.origins(namespace).contains(other) : origin.equals(other));
+    }
+
+    /** Whether the list can have instances that no write stream of its namespace explains. */
+    public boolean isDerived() {
+        return views.isDerived(namespace);
+    }
+
+    /** Each change of an instance in the list replaces this version. */
+    public ListVersion version() {
+        return view.applications();
+    }
+
+    /** The same for one application; null if it does not exist. */
+    public @Nullable ListVersion version(String application) {
+        return application(application);
+    }
+
+    /** A number that rises with each change on this node while the namespace exists. */
+    public long revision() {
+        return view.version();
+    }
+
+    /** A hash of the applications whose stored names are accepted. Nodes that show the same have the same hash. */
+    public long digest(Predicate<String> wanted) {
+        return view.digest(wanted);
+    }
+
+    /** The blocks of the applications whose stored names are accepted. */
+    public List<Block> blocks(Predicate<String> wanted) {
+        return view.blocks(wanted);
+    }
+
+    /**
+     * The stored keys in this namespace for which {@link #find} may differ from an earlier list. If an application has
+     * another origin now, they include all its instances in both lists.
+     *
+     * @param reported the keys that the {@code ChangeFeed} has reported between the two lists
+     */
+    public Set<InstanceKey> changedSince(CallerList before, Map<Namespace, Set<InstanceKey>> reported) {
+        List<Namespace> origins = views.origins(namespace);
+        if (origins.size() == 1) {
+            return reported.getOrDefault(namespace, Set.of());
+        }
+        Set<InstanceKey> changed = new LinkedHashSet<>();
+        for (Namespace origin : origins) {
+            reported.getOrDefault(origin, Set.of()).forEach(key -> changed.add(localKey(key)));
+        }
+        for (String stored : changed.stream().map(InstanceKey::app).distinct().toList()) {
+            if (!Objects.equals(before.view.origin(stored), view.origin(stored))) {
+                view.instances(stored).forEach(shown -> changed.add(localKey(shown.key())));
+                before.view.instances(stored).forEach(shown -> changed.add(localKey(shown.key())));
+            }
+        }
+        return changed;
+    }
+
+    private InstanceKey localKey(InstanceKey key) {
+        return namespace.contains(key) ? key : namespace.key(Namespace.shown(key.app()), key.id());
+    }
+
+    private @Nullable ApplicationView application(String name) {
+        return view.applications().get(namespace.stored(name));
+    }
+}
