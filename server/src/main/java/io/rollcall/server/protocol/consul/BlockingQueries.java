@@ -70,7 +70,10 @@ final class BlockingQueries {
             waiter.over.complete(null);
             return;
         }
-        groups.computeIfAbsent(query, unused -> new Group()).waiters.add(waiter);
+        Group group = groups.computeIfAbsent(query, unused -> new Group());
+        group.waiters.add(waiter);
+        // This waiter may have a later answer, and a switch to a fallback can bring the checked version back.
+        group.checked.clear();
     }
 
     private void remove(CatalogQuery query, Waiter waiter) {

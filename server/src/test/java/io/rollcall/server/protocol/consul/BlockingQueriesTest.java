@@ -22,7 +22,8 @@ class BlockingQueriesTest {
     private static final Duration MOMENT = Duration.ofMillis(100);
 
     @AutoClose
-    private final LocalNode node = CatalogTest.start("limits.watchers=2", "shutdown.grace=5m");
+    private final LocalNode node =
+            CatalogTest.start("limits.watchers=2", "shutdown.grace=5m", "fallback=laptop=public");
 
     private final InstanceKey shop = node.register(at("SHOP", "a", "10.0.0.1", 8001));
 
@@ -38,7 +39,8 @@ class BlockingQueriesTest {
     /** Sends a blocking query, and returns when it waits. */
     private CompletableFuture<HttpAnswer> block(String path, String more) {
         int before = waiting();
-        CompletableFuture<HttpAnswer> answer = node.sendInBackground("GET", path + "?index=" + index(path) + more, "");
+        CompletableFuture<HttpAnswer> answer = node.sendInBackground(
+                "GET", path + (path.contains("?") ? "&" : "?") + "index=" + index(path) + more, "");
         Eventually.until(() -> waiting() == before + 1);
         node.pass(Duration.ZERO);
         return answer;
@@ -102,6 +104,23 @@ class BlockingQueriesTest {
 
         node.pass(Duration.ofMillis(1));
         assertThat(answer.join().expect(200).header("X-Consul-Index")).isEqualTo(before);
+    }
+
+    @Test
+    void a_return_to_the_fallback_between_two_checks_ends_the_wait() {
+        String path = SHOP + "?ns=laptop";
+        var unused = block(path, "");
+        // This check notes the borrowed version, and delays the next one.
+        node.register(at("OTHER", "a", "10.0.0.2", 80));
+        node.pass(Duration.ZERO);
+        InstanceKey own = node.register(in("laptop", at("SHOP", "own", "10.0.0.3", 80)));
+        CompletableFuture<HttpAnswer> answer = block(path, "");
+
+        node.cancel(own);
+        node.pass(MOMENT);
+
+        assertThat(waiting()).isLessThan(2);
+        assertThat(answer.join().text()).contains("10.0.0.1").doesNotContain("10.0.0.3");
     }
 
     @Test
