@@ -16,11 +16,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 
-/**
- * The entry to all reads of the registry. It keeps their caches and pins within the heap budget. Thread-safe.
- */
+/** The entry to all reads of the registry. It keeps their caches and pins within the heap budget. Thread-safe. */
 public final class RegistryReader {
-    private final ViewPublisher publisher;
+    private final ChangeFeed changes;
     private final ComposedViews views;
     private final ViewPins pins;
     private final OwnInstances own;
@@ -29,13 +27,14 @@ public final class RegistryReader {
     private final HeapBudget budget;
     private final long cacheBytes;
     private final List<DerivedCache<?, ?>> derivedCaches = new CopyOnWriteArrayList<>();
+
     /**
      * @param renewedAtMillis time of a lease's last renewal in milliseconds since the epoch, by this node's clock
      * @param cacheBytes limit of the cached answers, which the publisher's heap budget may lower
      */
     public RegistryReader(
             ViewPublisher publisher, ComposedViews views, ToLongFunction<Lease> renewedAtMillis, long cacheBytes) {
-        this.publisher = publisher;
+        this.changes = publisher.changes();
         this.views = views;
         this.budget = publisher.budget();
         this.cacheBytes = cacheBytes;
@@ -87,7 +86,7 @@ public final class RegistryReader {
     }
 
     public ChangeFeed changes() {
-        return publisher.changes();
+        return changes;
     }
 
     public ViewPins pins() {

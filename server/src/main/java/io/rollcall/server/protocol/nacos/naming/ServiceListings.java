@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -145,7 +146,7 @@ public final class ServiceListings {
 
     /** Self-preservation holds a borrowed instance in the namespace of its origin. */
     private Set<String> held(CallerList list, Service service) {
-        String application = service.name().vip();
+        String application = InstanceKey.appName(service.name().vip());
         Namespace origin = list.origin(application);
         return origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
     }
