@@ -30,7 +30,7 @@ public final class ApplicationView implements ListVersion {
         this.counts = counts;
     }
 
-    /** @param instances sorted by id; at least one */
+    /** Creates an application from at least one instance, sorted by id. */
     public static ApplicationView of(List<LiveInstance> instances) {
         Block first = new Block(instances.get(0));
         ApplicationView one = new ApplicationView(instances.get(0).key().app(), List.of(first), first.counts());
