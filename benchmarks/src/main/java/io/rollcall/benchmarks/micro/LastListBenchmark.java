@@ -11,6 +11,7 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.restart.ListFile;
 import io.rollcall.server.registry.restart.ListKeeper;
+import io.rollcall.server.registry.restart.RestartGrace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,8 +81,10 @@ public class LastListBenchmark extends MicroBenchmark {
     }
 
     private ListKeeper keeper(InProcess of) {
-        ListFile file = new ListFile(Config.of(Map.of("data-dir", folder.toString())), InstantSource.system());
-        return new ListKeeper(file, new ListFile.Address(8761, false), of.core(), loop);
+        Config config = Config.of(Map.of("data-dir", folder.toString()));
+        ListFile file = new ListFile(config, InstantSource.system());
+        return new ListKeeper(
+                file, new ListFile.Address(8761, false), of.core(), new RestartGrace(config, loop::nanos), loop);
     }
 
     /** Includes forcing the change to the disk. */
