@@ -98,13 +98,19 @@ public record DnsFeature() implements Feature {
 
     /** An access file keeps teams apart, and DNS must not undo that unless the operator says so. */
     static Predicate<Namespace> shownNamespaces(Config config) {
+        Set<Namespace> only = Set.copyOf(onlyNamespaces(config));
+        return only.isEmpty() ? namespace -> true : only::contains;
+    }
+
+    /** The namespaces that DNS shows, sorted; empty if it shows all. */
+    static List<Namespace> onlyNamespaces(Config config) {
         Set<String> named = config.get(NAMESPACES);
         if (named.isEmpty() && config.get(Keys.ACCESS_FILE).isPresent()) {
-            return Namespace::isPublic;
+            return List.of(Namespace.PUBLIC);
         }
-        return named.isEmpty() || named.contains(ALL_NAMESPACES)
-                ? namespace -> true
-                : namespace -> named.contains(namespace.name());
+        return named.contains(ALL_NAMESPACES)
+                ? List.of()
+                : named.stream().sorted().map(Namespace::new).toList();
     }
 
     static InetAddress address(Config config) {

@@ -55,7 +55,13 @@ public final class DnsServer implements Feature.Part {
         this.zone = new ServiceZone(
                 domain,
                 new HostAddresses(
-                        config.get(DnsFeature.RESOLVE_HOSTS), domain, node.environment(), loop, node.budget(), metrics),
+                        config.get(DnsFeature.RESOLVE_HOSTS),
+                        new ListedHosts(node.reader(), DnsFeature.onlyNamespaces(config)),
+                        domain,
+                        node.environment(),
+                        loop,
+                        node.budget(),
+                        metrics),
                 this::addressFor,
                 DnsFeature.shownNamespaces(config),
                 node.reader(),

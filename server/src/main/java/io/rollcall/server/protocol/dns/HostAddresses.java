@@ -58,6 +58,7 @@ final class HostAddresses {
 
     private static final Logger log = LoggerFactory.getLogger(HostAddresses.class);
 
+    private final ListedHosts listedHosts;
     private final Domain domain;
     private final Dns resolver;
     private final Loop loop;
@@ -84,7 +85,7 @@ final class HostAddresses {
         Result result = Result.NONE;
         long resultNanos;
 
-        /** When a query for an application last needed this name. */
+        /** When a query last found this name in the registry. */
         long listedNanos;
 
         /** Null unless a look-up is queued or runs. It is done once queries need not wait for that look-up. */
@@ -98,7 +99,14 @@ final class HostAddresses {
 
     /** @param isOn false to know no name */
     HostAddresses(
-            boolean isOn, Domain domain, Environment environment, Loop loop, HeapBudget budget, DnsMetrics metrics) {
+            boolean isOn,
+            ListedHosts listedHosts,
+            Domain domain,
+            Environment environment,
+            Loop loop,
+            HeapBudget budget,
+            DnsMetrics metrics) {
+        this.listedHosts = listedHosts;
         this.domain = domain;
         this.resolver = environment.dns();
         this.loop = loop;
@@ -122,17 +130,31 @@ final class HostAddresses {
         return found;
     }
 
-    /** Notes the targets of an SRV answer. Proxies ask the same server for their addresses next. */
+    /** Notes the targets of an SRV answer. A proxy may ask for one after its instance has left. */
     synchronized void noteTargets(List<ServiceRecords.NamedHost> hosts) {
         list(hosts);
     }
 
-    /** As {@link #of}, for any name that a client asks for. Only a name that an application had lately has addresses. */
-    synchronized AddressRecords ofTarget(Name name, Consumer<CompletableFuture<?>> awaited) {
-        Known known = names.get(name);
-        return known == null || hasPassed(known.listedNanos, domain.ttl().plus(TARGET_GRACE))
-                ? AddressRecords.NONE
-                : read(known, awaited);
+    /**
+     * As {@link #of}, for any name that a client asks for. Only a name that is listed, or was lately, has addresses, so the
+     * node is no open resolver. The search of the registry holds no lock.
+     */
+    AddressRecords ofTarget(Name name, Consumer<CompletableFuture<?>> awaited) {
+        if (capacity == 0) {
+            return AddressRecords.NONE;
+        }
+        synchronized (this) {
+            Known known = names.get(name);
+            if (known != null && !hasPassed(known.listedNanos, domain.ttl().plus(TARGET_GRACE))) {
+                return read(known, awaited);
+            }
+        }
+        return listedHosts.find(name).map(text -> ofListed(name, text, awaited)).orElse(AddressRecords.NONE);
+    }
+
+    private synchronized AddressRecords ofListed(Name name, String text, Consumer<CompletableFuture<?>> awaited) {
+        Known known = note(name, text, loop.nanos());
+        return known == null ? AddressRecords.NONE : read(known, awaited);
     }
 
     private List<Known> list(List<ServiceRecords.NamedHost> hosts) {
@@ -140,19 +162,27 @@ final class HostAddresses {
         long now = loop.nanos();
         for (ServiceRecords.NamedHost host :
                 hosts.subList(0, (int) Math.min(hosts.size(), Math.min(MAX_NAMES, capacity)))) {
-            Known known = names.get(host.name());
-            if (known == null) {
-                if (!makeRoom()) {
-                    continue;
-                }
-                known = new Known(host.text());
-                names.put(host.name(), known);
-                metrics.hostNames(names.size());
+            Known known = note(host.name(), host.text(), now);
+            if (known != null) {
+                listed.add(known);
             }
-            known.listedNanos = now;
-            listed.add(known);
         }
         return listed;
+    }
+
+    /** Notes that a name is listed. Returns null if there is no room for it. */
+    private @Nullable Known note(Name name, String text, long nowNanos) {
+        Known known = names.get(name);
+        if (known == null) {
+            if (!makeRoom()) {
+                return null;
+            }
+            known = new Known(text);
+            names.put(name, known);
+            metrics.hostNames(names.size());
+        }
+        known.listedNanos = nowNanos;
+        return known;
     }
 
     /** A name with a look-up stays, which bounds the queues of the threads. */

@@ -105,7 +105,7 @@ final class ServiceZone {
         return code;
     }
 
-    /** Writes the addresses of a name outside the domain, if it is a registered host name that this node has resolved. */
+    /** Writes the addresses of a name outside the domain, if it is a registered host name. */
     ResponseCode answerTarget(Name name, int type, ResponseWriter out) {
         AddressRecords found =
                 type == Type.A || type == Type.AAAA ? hosts.ofTarget(name, out::await) : AddressRecords.NONE;
@@ -134,16 +134,21 @@ final class ServiceZone {
             ListVersion version =
                     isApplication ? list.version(reading.application()) : byName.version(list, reading.application());
             if (version != null) {
-                callers.read(
-                        new CallerTable.Interest(name.namespace(), reading.application(), client, null, "DNS"),
-                        domain.ttl());
+                noteCaller(name, reading, client);
                 ServiceRecords records = records(list, name, reading, version);
                 return write(records, name, reading.form(), type, client, out)
                         ? ResponseCode.OK
                         : absent(list, name, records.isKnown);
             }
         }
+        // Without instances, any reading may name the application that the client means.
+        name.readings().forEach(reading -> noteCaller(name, reading, client));
         return absent(list, name, false);
+    }
+
+    private void noteCaller(QueryName.Service name, Reading reading, InetAddress client) {
+        callers.read(
+                new CallerTable.Interest(name.namespace(), reading.application(), client, null, "DNS"), domain.ttl());
     }
 
     private ResponseCode absent(CallerList list, QueryName.Service name, boolean isKnown) {

@@ -43,7 +43,7 @@ public final class Pollers {
         answerLifetime = Collections.max(List.of(answerLifetime, ttl));
     }
 
-    /** The wait for clients that nobody has counted. */
+    /** The wait for clients that no node has counted. */
     public Duration answerLifetime() {
         return answerLifetime;
     }

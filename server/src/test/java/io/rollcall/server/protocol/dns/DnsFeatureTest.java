@@ -104,6 +104,17 @@ class DnsFeatureTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"shop", "_shop._tcp", "secure.shop", "zone-eu.west.shop"})
+    void a_dns_client_is_a_caller_of_an_application_without_instances(String labels) {
+        try (DnsNode dns = new DnsNode()) {
+            assertThat(dns.code(labels + ".service.rollcall")).isEqualTo("NXDOMAIN");
+
+            assertThat(dns.node.json("/api/v1/applications/SHOP/callers").findValuesAsText("protocol"))
+                    .containsExactly("DNS");
+        }
+    }
+
     @Test
     void a_drain_counts_dns_clients_as_pollers() {
         try (DnsNode dns = new DnsNode("dns.domain=SD.Example.org.")) {

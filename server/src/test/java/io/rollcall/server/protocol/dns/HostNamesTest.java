@@ -185,7 +185,6 @@ class HostNamesTest {
     @Test
     void a_host_name_can_be_asked_for_only_while_srv_records_have_it_as_their_target() {
         resolver.hosts.put("unregistered.example", List.of("10.0.0.9"));
-        assertThat(dns.code(HOST)).isEqualTo("REFUSED");
         dns.values(DB, Type.SRV);
         assertThat(dns.code("unregistered.example")).isEqualTo("REFUSED");
         assertThat(resolver.asked).hasValue(0);
@@ -254,6 +253,7 @@ class HostNamesTest {
             plain.node.register(at("DB", "a", HOST, 5432));
 
             assertThat(plain.values(DB, Type.A)).containsExactly("db.example.");
+            assertThat(plain.code(HOST)).isEqualTo("REFUSED");
             assertThat(plain.node.resolver.asked).hasValue(0);
         }
     }
