@@ -3,7 +3,6 @@ package io.rollcall.raft;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.raft.entry.AppliedListener;
 import io.rollcall.raft.entry.Command;
-import io.rollcall.raft.entry.Expected;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.raft.entry.StoreCopy;
@@ -12,7 +11,6 @@ import io.rollcall.raft.model.MemberCertificates;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.StoreStatus;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -27,32 +25,6 @@ import org.jspecify.annotations.Nullable;
 public interface PersistentStore extends AutoCloseable {
     /** If a caller does not wait for the answer before its next command, the two may be applied in any order. */
     CompletableFuture<ProposeResult> propose(Command command);
-
-    /**
-     * Sets {@code pairs} in an entry's metadata and keeps all other pairs. It replaces the version that it read here,
-     * and retries after a concurrent change, because applying a command must not parse JSON.
-     */
-    default CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs) {
-        return putMetadata(key, pairs, 16);
-    }
-
-    private CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs, int tries) {
-        PersistentEntry current = get(key);
-        if (current == null) {
-            return CompletableFuture.completedFuture(new ProposeResult.Missing());
-        }
-        Command command;
-        try {
-            command = Command.update(current.instance().withMoreMetadata(pairs), Expected.version(current.version()));
-        } catch (IllegalArgumentException tooLarge) {
-            return CompletableFuture.completedFuture(new ProposeResult.Refused(String.valueOf(tooLarge.getMessage())));
-        }
-        return propose(command).thenCompose(result -> {
-            // If the store still shows the same entry, this member lags, and a retry would read that entry again.
-            boolean retries = result instanceof ProposeResult.Conflict && tries > 1 && !current.equals(get(key));
-            return retries ? putMetadata(key, pairs, tries - 1) : CompletableFuture.completedFuture(result);
-        });
-    }
 
     /** The entry as this member knows it, which may be outdated. */
     @Nullable

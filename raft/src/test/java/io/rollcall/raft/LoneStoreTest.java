@@ -27,12 +27,9 @@ import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.Role;
 import io.rollcall.raft.model.StoreStatus.State;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -204,26 +201,6 @@ class LoneStoreTest {
         await(() -> propose(store, register("z")) instanceof Committed);
         assertThat(listener.copies()).containsExactly(2L);
         assertThat(listener.changes()).extracting(Applied::seq).containsExactly(3L);
-    }
-
-    @Test
-    void metadata_is_merged_into_what_is_held_even_by_many_at_once() {
-        RaftStore store = stores.start("a");
-        // A busy disk may outlast the product's limit for a command.
-        InvocationHandler patiently = (proxy, method, arguments) -> switch (method.getName()) {
-            case "propose" -> Stores.patiently(store, (Command) arguments[0]);
-            case "putMetadata" -> InvocationHandler.invokeDefault(proxy, method, arguments);
-            default -> method.invoke(store, arguments);
-        };
-        PersistentStore patient = (PersistentStore)
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {PersistentStore.class}, patiently);
-        assertThat(patient.putMetadata(key("x"), Map.of("a", "1")).join()).isEqualTo(new ProposeResult.Missing());
-        committed(store, register("x"));
-        List<CompletableFuture<ProposeResult>> answers = IntStream.range(0, 5)
-                .mapToObj(i -> patient.putMetadata(key("x"), Map.of("k" + i, "v")))
-                .toList();
-        answers.forEach(answer -> assertThat(answer.join()).isInstanceOf(Committed.class));
-        assertThat(entry(store, "x").instance().metadata()).hasSize(5);
     }
 
     @Test

@@ -24,7 +24,7 @@ public record Expected(long version) {
         return new Expected(version);
     }
 
-    boolean allows(@Nullable PersistentEntry current) {
+    public boolean allows(@Nullable PersistentEntry current) {
         return version < 0 || version == (current == null ? 0 : current.version());
     }
 }

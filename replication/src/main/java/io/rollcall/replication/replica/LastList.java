@@ -87,7 +87,8 @@ public final class LastList {
                 lease.registeredAtMillis(),
                 lease.serviceUpAtMillis(),
                 isLong ? replica.leases().remaining(lease) : null,
-                state.values().inForce(key));
+                state.values().inForce(key),
+                state.values().removals(key));
     }
 
     /**
@@ -120,9 +121,16 @@ public final class LastList {
     }
 
     /** Lists an instance for one lease and at least for {@code least}, unless its key has a record. */
-    public void restore(SavedInstance saved, Duration least) {
+    public void restore(SavedInstance saved, Duration least, Duration downtime) {
         synchronized (replica) {
-            remembered.restore(saved, least);
+            remembered.restore(saved, least, downtime);
+        }
+    }
+
+    /** Corrects the override and the values of an instance that another server has provided. */
+    public void correct(SavedInstance saved) {
+        synchronized (replica) {
+            remembered.correct(saved);
         }
     }
 

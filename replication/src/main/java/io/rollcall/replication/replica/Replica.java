@@ -29,6 +29,7 @@ import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
+import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.wire.Cursor;
@@ -140,25 +141,18 @@ public final class Replica {
 
     /** Encodes an instance without the lock, and returns the rest of {@link #register} for {@link #onBehalfOf}. */
     public Supplier<RequestOutcome> prepareRegistration(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, parts.admission, false);
+        return prepare(incoming, origin, false);
     }
 
     /** The same for a registration that may move its instance between UP and OUT_OF_SERVICE. */
     public Supplier<RequestOutcome> prepareRegistrationWithStatus(RegisteredInstance incoming, RequestOrigin origin) {
-        return prepare(incoming, origin, parts.admission, true);
+        return prepare(incoming, origin, true);
     }
 
-    /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
-    public RequestOutcome registerReleased(RegisteredInstance released) {
-        return prepare(released, RequestOrigin.CLIENT, GrowthLimits.UNLIMITED, false)
-                .get();
-    }
-
-    private Supplier<RequestOutcome> prepare(
-            RegisteredInstance incoming, RequestOrigin origin, GrowthLimits limits, boolean setsStatus) {
+    private Supplier<RequestOutcome> prepare(RegisteredInstance incoming, RequestOrigin origin, boolean setsStatus) {
         // Encoded and hashed before the lock is taken, so that other threads wait less.
         EncodedInstance arriving = EncodedInstance.of(incoming.instance()).hashed();
-        return () -> process(() -> parts.clients.register(arriving, incoming, origin, limits, setsStatus));
+        return () -> process(() -> parts.clients.register(arriving, incoming, origin, parts.admission, setsStatus));
     }
 
     /**
@@ -211,12 +205,12 @@ public final class Replica {
      * lastDirtyTimestamp. If a Eureka peer sends an older one, a DOWN that the instance has reported since stays.
      */
     public RequestOutcome setStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return process(() -> parts.clients.setStatus(key, value, dirty, origin));
+        return process(() -> parts.overrides.setAsAtEureka(key, value, dirty, origin));
     }
 
     /** Removes an operator's override. After UNKNOWN as new status, the instance must register again. */
     public RequestOutcome clearStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return process(() -> parts.clients.clearStatus(key, value, dirty, origin));
+        return process(() -> parts.overrides.clearAsAtEureka(key, value, dirty, origin));
     }
 
     /** Sets an operator's override, whatever the instance reports. */
@@ -262,13 +256,29 @@ public final class Replica {
 
     // Keys with a persistent entry
 
+    /** Returns all that a change of mode carries to the persistent store; null if the instance is not listed. */
+    public synchronized @Nullable InstanceState stateOf(InstanceKey key) {
+        LiveInstance instance = shown(key);
+        return instance == null ? null : parts.modes.stateOf(instance);
+    }
+
+    /** Registers an instance that was a persistent entry until now. No limit applies, because it would be lost. */
+    public RequestOutcome registerReleased(InstanceState released) {
+        return process(() -> parts.modes.registerReleased(released));
+    }
+
     /**
      * Removes an instance and its override because a persistent entry has taken its key, wherever its home is. No node
      * refutes this, but a later registration is newer. Several nodes may do it at once. Eureka servers are not
      * notified. Returns whether there was an instance and this node takes writes.
      */
     public synchronized boolean supersede(InstanceKey key) {
-        return parts.remembered.supersede(key) || parts.notes.supersede(key);
+        return parts.modes.supersede(key);
+    }
+
+    /** Whether a key has values or a drain, which no health check writes. Takes no lock. */
+    public boolean hasLeftovers(InstanceKey key) {
+        return parts.modes.hasLeftovers(key);
     }
 
     /**
@@ -317,8 +327,8 @@ public final class Replica {
         parts.remembered.expire();
         parts.preservation.removeOrphans();
         parts.expiry.takeLeftOverrides().forEach(parts.writer::withdrawOverride);
-        parts.values.tick();
-        parts.expiry.collectTombstones(parts.admission.longTombstoneBytes());
+        parts.lifetimes.tick();
+        parts.expiry.collectTombstones(parts.admission);
         parts.coverage.tick();
         parts.takeovers.tick();
         parts.cluster.tick();
@@ -359,9 +369,10 @@ public final class Replica {
         return remembered != null ? remembered : get(key);
     }
 
-    /** Returns a listed instance as readers see it: with the operator's values over its statement. Takes no lock. */
-    public LiveInstance withValues(LiveInstance stated) {
-        return parts.shown.of(stated);
+    /** The same with the operator's values. Takes no lock. */
+    public @Nullable LiveInstance own(InstanceKey key) {
+        LiveInstance stated = shown(key);
+        return stated == null ? null : parts.shown.of(stated);
     }
 
     /** Returns the values that operators have set for an instance, sorted by name. Takes no lock. */
@@ -389,6 +400,7 @@ public final class Replica {
         return state.table().bytes().total()
                 + parts.expiry.bytes()
                 + parts.shown.bytes()
+                + state.values().bytes()
                 + state.live().rememberedBytes();
     }
 

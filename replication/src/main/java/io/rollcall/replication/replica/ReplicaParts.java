@@ -21,6 +21,8 @@ import io.rollcall.replication.replica.request.ClientChange;
 import io.rollcall.replication.replica.request.ClientOperations;
 import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.request.IgnoredAddresses;
+import io.rollcall.replication.replica.request.Lifetimes;
+import io.rollcall.replication.replica.request.ModeChanges;
 import io.rollcall.replication.replica.request.Notes;
 import io.rollcall.replication.replica.request.Overrides;
 import io.rollcall.replication.replica.request.RememberedInstances;
@@ -78,6 +80,8 @@ public final class ReplicaParts {
     final Overrides overrides;
     final ValueOperations values;
     final ShownInstances shown;
+    final Lifetimes lifetimes;
+    final ModeChanges modes;
     final Notes notes;
     final RememberedInstances remembered;
     final EurekaReconciliation eureka;
@@ -128,17 +132,18 @@ public final class ReplicaParts {
         coverage = new Coverage(state, writer);
         identity = new NodeIdentity(state, publisher, writer, coverage);
         cluster = new ClusterStatus(state, silentHomes, coverage, identity);
-        merger = new RecordMerger(state, publisher, writer, coverage, identity);
+        remembered = new RememberedInstances(state, writer, publisher, values);
+        SilentRoutes routes = new SilentRoutes(state, silentHomes);
+        lifetimes = new Lifetimes(state, writer, values, remembered, cluster, routes);
+        merger = new RecordMerger(state, publisher, writer, coverage, identity, lifetimes::takenOver);
         streams = new PeerStreams(state, publisher, coverage, cluster, identity, merger, shortfall);
         takeovers = new TakeoverRules(state, publisher, writer, cluster, identity);
         claims = new ReplacementClaims(state, cluster);
-        Evictor evictor =
-                new Evictor(leases, settings.selfPreservation(), new SilentRoutes(state, silentHomes)::spares);
+        Evictor evictor = new Evictor(leases, settings.selfPreservation(), routes::spares);
         HeldInstances held = new HeldInstances(state, writer, evictor, claims);
         preservation = new SelfPreservation(state, writer, silentHomes, cluster, evictor, held);
 
-        renewals = new Renewals(state, writer, identity, takeovers, notifier);
-        remembered = new RememberedInstances(state, writer, publisher, values);
+        renewals = new Renewals(state, writer, identity, takeovers, remembered, notifier);
         clients = new ClientOperations(
                 state,
                 publisher,
@@ -149,9 +154,10 @@ public final class ReplicaParts {
                 notifier,
                 new IgnoredAddresses(state),
                 remembered,
-                values);
-        overrides = new Overrides(state, writer, clients);
-        notes = new Notes(state, publisher, writer, identity, values);
+                lifetimes);
+        overrides = new Overrides(state, writer, publisher, remembered, clients);
+        modes = new ModeChanges(state, writer, values, remembered, lifetimes, clients);
+        notes = new Notes(state, publisher, writer, identity);
         eureka = new EurekaReconciliation(state, writer, identity, clients);
     }
 }

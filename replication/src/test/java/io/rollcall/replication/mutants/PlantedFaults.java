@@ -198,9 +198,9 @@ final class PlantedFaults {
                 Mutant.of(
                         "superseded-only-at-home",
                         "a node that is not the home of an instance does not supersede it",
-                        "Notes.java",
-                        "if (held == null || identity.fenced() != null) {",
-                        "if (held == null || identity.fenced() != null || !state.table().isHome(held)) {"));
+                        "ModeChanges.java",
+                        "if (held != null && ",
+                        "if (held != null && state.table().isHome(held) && "));
     }
 
     /** Records that a peer has deleted and forgotten. */

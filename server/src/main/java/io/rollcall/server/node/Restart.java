@@ -164,6 +164,9 @@ final class Restart {
                 && isMissing(Namespace.PUBLIC)) {
             grace.start();
         }
+        if (knowledge == Knowledge.KNOWS && kept != null) {
+            kept.correct();
+        }
         // A node with a new disk in a running cluster may replace one that had clients.
         if (knowledge != Knowledge.NEW) {
             assumeEarlierClients();

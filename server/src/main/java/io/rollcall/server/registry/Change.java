@@ -60,6 +60,19 @@ public sealed interface Change {
         }
     }
 
+    /** Replaces the registration of a persistent entry on behalf of its client, so the entry keeps its registrar. */
+    record Amend(Instance instance, Precondition precondition) implements Change {
+        @Override
+        public InstanceKey key() {
+            return instance.key();
+        }
+
+        @Override
+        public Mode mode() {
+            return Mode.PERSISTENT;
+        }
+    }
+
     record Cancel(InstanceKey key, @Nullable Mode mode, Precondition precondition) implements Change {
 
         public Cancel(InstanceKey key) {
@@ -88,7 +101,7 @@ public sealed interface Change {
     record ClearOverride(InstanceKey key, @Nullable Mode mode, Precondition precondition) implements Change {}
 
     /**
-     * Sets an override by Eureka's rules: an ephemeral instance that has this status already gets none.
+     * Sets an override by Eureka's rules: an instance that has this status already gets none.
      *
      * @param dirty the lastDirtyTimestamp that the caller knows
      */
@@ -97,7 +110,7 @@ public sealed interface Change {
     /**
      * Removes an override by Eureka's rules.
      *
-     * @param status the new status of an ephemeral instance; after UNKNOWN, the instance must register again
+     * @param status the new report; after UNKNOWN, an ephemeral instance must register again
      * @param dirty the lastDirtyTimestamp that the caller knows
      */
     record ClearStatus(InstanceKey key, InstanceStatus status, OptionalLong dirty) implements Change {}
@@ -113,11 +126,11 @@ public sealed interface Change {
     /** Sets and removes an operator's weight and metadata. {@link ValueRules} creates the edit. */
     record SetValues(InstanceKey key, ValueEdit edit) implements Change {}
 
-    /** Moves an instance to the other store, with its registration. */
+    /** Moves an instance to the other store, with its registration, override and values. */
     record SetMode(InstanceKey key, Mode mode) implements Change {}
 
     /** Writes a persistent entry from a backup. Its metadata keeps the address that once registered it. */
-    record Restore(Instance instance, Precondition precondition) implements Change {
+    record Restore(Instance instance, @Nullable InstanceStatus override, Precondition precondition) implements Change {
 
         @Override
         public InstanceKey key() {

@@ -9,17 +9,16 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.values.Overlay;
-import io.rollcall.replication.replica.values.ValueEdit;
-import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.server.registry.persistent.EntryEdit;
 import io.rollcall.server.registry.persistent.PersistentEntries;
+import io.rollcall.server.registry.persistent.StoredEntry;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Proposes changes of persistent entries, and of the mode of an instance, to the log. Thread-safe. */
-record PersistentOperations(Replica replica, PersistentEntries entries) {
-
-    private static final int ATTEMPTS = 3;
+record PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes) {
 
     private static final String IS_EPHEMERAL =
             "an ephemeral instance has this id, so a persistent registration of it is refused; cancel it, or change"
@@ -35,52 +34,14 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
         if (!entries.isPersistent(key) && replica.get(key) != null) {
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_EPHEMERAL);
         }
-        if (change instanceof Change.SetValues set) {
-            return new Outcome.Pending(edit(key, set.edit(), caller, ATTEMPTS));
+        Expected expected =
+                change.precondition() instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;
+        if (change instanceof Change.Cancel) {
+            return pending(entries.proposals().propose(new Command.Cancel(key, expected), caller.author()));
         }
-        if (change instanceof Change.PutMetadata put) {
-            CheckSpec.requireNone(put.pairs());
-            return pending(entries.proposals().putMetadata(key, put.pairs(), caller.author()));
-        }
-        return pending(entries.proposals().propose(command(change, caller), caller.author()));
-    }
-
-    /** Changes the entry itself. It starts again if another change was committed in between. */
-    private CompletableFuture<Outcome> edit(InstanceKey key, ValueEdit edit, Caller caller, int attempts) {
-        PersistentEntry entry = entries.entry(key);
-        if (entry == null) {
-            return CompletableFuture.completedFuture(new Outcome.NotFound());
-        }
-        Command update = Command.update(Overlay.apply(entry.instance(), edit), Expected.version(entry.version()));
-        return entries.proposals()
-                .propose(update, caller.author())
-                .thenApply(Outcome::of)
-                .thenCompose(outcome -> outcome instanceof Outcome.Refused refused
-                                && refused.reason() == Outcome.Reason.PRECONDITION_FAILED
-                                && attempts > 1
-                        ? entries.proposals().barrier().thenCompose(read -> edit(key, edit, caller, attempts - 1))
-                        : CompletableFuture.completedFuture(outcome));
-    }
-
-    private static Command command(Change change, Caller caller) {
-        Precondition precondition = change.precondition();
-        Expected expected = precondition instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;
-        if (change instanceof Change.Register register) {
-            Instance instance = ConsistencyRules.persistent(register.incoming().instance(), caller.address());
-            boolean mustExist = precondition instanceof Precondition.Entry && !expected.equals(Expected.ABSENT);
-            return mustExist ? Command.update(instance, expected) : Command.register(instance, expected);
-        } else if (change instanceof Change.Restore restore) {
-            return Command.register(ConsistencyRules.restored(restore.instance()), expected);
-        } else if (change instanceof Change.Cancel) {
-            return new Command.Cancel(change.key(), expected);
-        } else if (change instanceof Change.SetStatus set) {
-            return new Command.SetOverride(set.key(), set.status(), expected);
-        } else if (change instanceof Change.SetOverride set) {
-            return new Command.SetOverride(set.key(), set.status(), expected);
-        } else if (change instanceof Change.ClearStatus || change instanceof Change.ClearOverride) {
-            return new Command.ClearOverride(change.key(), expected);
-        }
-        throw new IllegalArgumentException("no command for " + change);
+        EntryEdit.Step step = before -> changes.apply(change, before, caller);
+        Function<Instance, Command> create = first -> Command.register(first, Expected.ABSENT);
+        return pending(new EntryEdit(entries, key, expected, create, step, caller.author()).run());
     }
 
     /** A new entry gets no registrar's address, because the caller did not choose the target of health checks. */
@@ -91,13 +52,19 @@ record PersistentOperations(Replica replica, PersistentEntries entries) {
                     ? new Outcome.Done()
                     : pending(entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author()));
         }
-        LiveInstance live = replica.get(key);
+        LiveInstance live = replica.shown(key);
         if (live == null || mode == Mode.EPHEMERAL) {
             return live == null ? new Outcome.NotFound() : new Outcome.Done();
         }
-        Instance adopted =
-                ConsistencyRules.persistent(replica.withValues(live).encoded().instance(), null);
-        return pending(entries.proposals().propose(Command.adopt(adopted), caller.author()));
+        // After a conflict, the entry exists, and may still lack the command for its override.
+        EntryEdit.Step step = before -> {
+            if (before != null) {
+                return StoredEntry.of(before.state());
+            }
+            InstanceState now = replica.stateOf(key);
+            return now == null ? null : StoredEntry.of(now.with(ConsistencyRules.persistent(now.registered(), null)));
+        };
+        return pending(new EntryEdit(entries, key, Expected.ANYTHING, Command::adopt, step, caller.author()).run());
     }
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */

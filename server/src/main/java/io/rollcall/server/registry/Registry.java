@@ -10,19 +10,23 @@ import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +51,8 @@ public final class Registry {
     private volatile Function<Mode, Optional<String>> namespaceObstacle = mode -> Optional.empty();
     private volatile Supplier<Optional<String>> valueObstacle = Optional::empty;
 
+    private volatile boolean hasEurekaPeers;
+
     public Registry(
             Replica replica,
             PersistentEntries entries,
@@ -59,7 +65,8 @@ public final class Registry {
         this.entries = entries;
         this.rules = rules;
         this.ephemeral = new EphemeralOperations(replica);
-        this.persistent = new PersistentOperations(replica, entries);
+        this.persistent =
+                new PersistentOperations(replica, entries, new EntryChanges(replica, entries.proposals(), history));
         this.eurekaPeers = new EurekaPeerRequests(trust);
         this.history = history;
     }
@@ -74,24 +81,43 @@ public final class Registry {
         if (refusal == null && !Namespace.PUBLIC.contains(change.key())) {
             refusal = refusalOfCluster(change);
         }
-        if (refusal != null) {
-            return refusal;
+        if (refusal == null) {
+            refusal = refusalOfValues(change);
         }
+        return refusal != null ? refusal : route(ReservedMetadata.admit(change), caller);
+    }
+
+    private Outcome route(Change change, Caller caller) {
         if (change instanceof Change.Register register) {
             return register(register, caller);
         } else if (change instanceof Change.SetMode move) {
             return persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
         } else if (change instanceof Change.Restore) {
             return persistent.apply(change, caller);
-        } else if (change instanceof Change.SetValues set && !set.edit().set().isEmpty()) {
-            Optional<String> obstacle = entries.isPersistent(set.key()) ? Optional.empty() : obstacleToValues();
-            if (obstacle.isPresent()) {
-                return new Outcome.Refused(Outcome.Reason.NOT_READY, obstacle.get());
-            }
-        } else if (change instanceof Change.PutMetadata put) {
-            ConsistencyRules.requireSettable(put.pairs());
         }
         return change(change, caller);
+    }
+
+    /** Refuses to give an ephemeral instance values that the callers of another server would miss. */
+    private @Nullable Outcome refusalOfValues(Change change) {
+        InstanceKey key = change.key();
+        Map<String, String> added = Map.of();
+        if (change instanceof Change.SetValues set && !entries.isPersistent(key)) {
+            added = set.edit().set();
+        } else if (change instanceof Change.SetMode && change.mode() == Mode.EPHEMERAL && entries.isPersistent(key)) {
+            added = values(key).stream().collect(Collectors.toMap(OperatorValue::name, OperatorValue::text));
+        }
+        if (added.isEmpty()) {
+            return null;
+        }
+        if (hasEurekaPeers && Namespace.PUBLIC.contains(key) && Overlay.hasWeightZero(added)) {
+            throw new InvalidInstanceException(
+                    "the servers of eureka-peers know no weights, so their clients would still call " + key
+                            + " with the weight 0; drain it instead");
+        }
+        return obstacleToValues()
+                .map(why -> new Outcome.Refused(Outcome.Reason.NOT_READY, why))
+                .orElse(null);
     }
 
     /** Only changes that create an instance are refused, so that an operator can still empty a namespace. */
@@ -198,18 +224,19 @@ public final class Registry {
 
     /** The {@link #registered} instance with the operator's values, also if a fallback hides it. For operators. */
     public @Nullable LiveInstance own(InstanceKey key) {
-        LiveInstance held = registered(key);
-        return held == null || held.kind().isPersistent() ? held : replica.withValues(held);
+        LiveInstance entry = entries.get(key);
+        return entry != null ? entry : replica.own(key);
     }
 
-    /** The operator's values of an ephemeral instance. A persistent entry has such values in its own metadata. */
+    /** The operator's values of an instance, sorted by name. Those of a persistent entry have no author. */
     public List<OperatorValue> values(InstanceKey key) {
-        return entries.isPersistent(key) ? List.of() : replica.values(key);
+        PersistentEntry entry = entries.entry(key);
+        return entry == null ? replica.values(key) : EntryValues.of(entry);
     }
 
     /** An instance of this cluster without the operator's values, also a remembered one. For writes and Eureka peers. */
     public @Nullable LiveInstance registered(InstanceKey key) {
-        LiveInstance entry = entries.get(key);
+        LiveInstance entry = entries.registered(key);
         return entry != null ? entry : replica.shown(key);
     }
 
@@ -274,6 +301,11 @@ public final class Registry {
     /** Sets the check that precedes each setting of an operator's values. */
     public void guardValues(Supplier<Optional<String>> obstacle) {
         valueObstacle = obstacle;
+    }
+
+    /** Declares that Eureka servers get the ephemeral instances of {@code public}, without an operator's values. */
+    void replicatesToEureka(boolean hasPeers) {
+        hasEurekaPeers = hasPeers;
     }
 
     /** Explains which node would ignore an operator's values; empty if none would. */

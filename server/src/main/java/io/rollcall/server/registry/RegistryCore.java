@@ -113,6 +113,7 @@ public record RegistryCore(
                 trust,
                 history,
                 budget);
+        registry.replicatesToEureka(!config.get(Keys.EUREKA_PEERS).isEmpty());
         registry.permissions().protectCopies(views::isInRemote);
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, Math.min(env.heapBytes / 100, MAX_CALLER_BYTES));

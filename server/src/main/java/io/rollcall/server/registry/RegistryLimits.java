@@ -41,6 +41,9 @@ record RegistryLimits(
     /** Part of the heap budget for tombstones of long leases: half of the registry's guaranteed part. */
     private static final int LONG_TOMBSTONE_PERCENT = 10;
 
+    /** Part of the heap budget for the tombstones of values. */
+    private static final int VALUE_TOMBSTONE_PERCENT = 5;
+
     /** With a limit for each namespace, the part of the registry's share that is kept for those that take less. */
     private static final int LAST_PART = 10;
 
@@ -135,6 +138,11 @@ record RegistryLimits(
     @Override
     public long longTombstoneBytes() {
         return budget.limitBytes() / 100 * LONG_TOMBSTONE_PERCENT;
+    }
+
+    @Override
+    public long valueTombstoneBytes() {
+        return budget.limitBytes() / 100 * VALUE_TOMBSTONE_PERCENT;
     }
 
     @Override

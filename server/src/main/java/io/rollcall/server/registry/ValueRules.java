@@ -2,9 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
-import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
 import java.math.BigDecimal;
 import java.util.HashSet;
@@ -16,28 +14,13 @@ import java.util.stream.Stream;
 /** Checks what an operator sets, for every protocol. Each method throws {@link InvalidInstanceException}. */
 public final class ValueRules {
 
-    /** Metadata that carries the fields of a Nacos instance. */
-    private static final Set<String> FIELDS =
-            Set.of(Destination.NACOS_WEIGHT, "nacos.cluster", Overlay.HEALTHY, Overlay.ENABLED, "@class");
-
     private ValueRules() {}
 
     /** An edit that sets and removes metadata. */
     public static ValueEdit metadata(Map<String, String> set, Set<String> removed, boolean lingers) {
-        Stream.concat(set.keySet().stream(), removed.stream()).forEach(ValueRules::requireSettable);
+        Stream.concat(set.keySet().stream(), removed.stream()).forEach(ReservedMetadata::requireNameOfValue);
         WritableText.requirePairs("metadata", set);
         return new ValueEdit(set, removed, lingers);
-    }
-
-    private static void requireSettable(String name) {
-        if (name.isBlank()) {
-            throw new InvalidInstanceException("metadata has an entry without a name");
-        }
-        if (name.startsWith("rollcall.") || FIELDS.contains(name)) {
-            String advice = name.endsWith(".weight") ? "; set the weight itself" : "";
-            throw new InvalidInstanceException("the metadata entry " + Excerpt.of(name)
-                    + " belongs to the registry, and cannot be overridden" + advice);
-        }
     }
 
     /** The same edit, which also sets the weight. */

@@ -161,14 +161,15 @@ class PermissionsTest {
                     new Change.ClearStatus(key, InstanceStatus.UP, OptionalLong.empty()),
                     new Change.PutMetadata(key, Map.of("a", "b")),
                     new Change.SetMode(key, Mode.PERSISTENT),
-                    new Change.Restore(instance, Precondition.NONE));
+                    new Change.Restore(instance, null, Precondition.NONE));
 
             for (Caller caller :
                     List.of(caller(null), caller("read@dev"), caller("register=*"), caller("register@dev=CART"))) {
                 changes.forEach(change -> assertForbidden(node.registry.apply(change, caller)));
                 assertForbidden(node.registry.renew(key, OptionalLong.empty(), null, caller));
             }
-            assertForbidden(node.registry.apply(new Change.Restore(instance, Precondition.NONE), caller("operate")));
+            assertForbidden(
+                    node.registry.apply(new Change.Restore(instance, null, Precondition.NONE), caller("operate")));
 
             assertThat(node.held(key)).isSameAs(before);
             assertThat(node.registry.permissions().refusalToRead(caller(null), DEV))

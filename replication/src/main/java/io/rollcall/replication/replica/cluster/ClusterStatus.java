@@ -130,6 +130,10 @@ public final class ClusterStatus {
         return vouches.isAlive(home, state.now(), large ? limit.multipliedBy(3).dividedBy(2) : limit);
     }
 
+    public boolean areAllAlive() {
+        return current().stream().allMatch(node -> node.equals(table.self()) || isAlive(node));
+    }
+
     /** Returns the latest known incarnation of a node's name, 0 if none. */
     public long newestIncarnation(String name) {
         NodeId self = table.self();

@@ -16,18 +16,26 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Merges records of other nodes by the same rules, whether a push, pull, renewal or digest round brought them. */
+/**
+ * Merges records of other nodes by the same rules, whether a push, pull, renewal or digest round brought them.
+ *
+ * @param takenOver receives the old and the new record when this node ceases to be the home of a live instance
+ */
 public record RecordMerger(
         ReplicaState state,
         InstancePublisher publisher,
         RecordWriter writer,
         Coverage coverage,
-        NodeIdentity identity) {
+        NodeIdentity identity,
+        BiConsumer<InstanceRecord, InstanceRecord> takenOver) {
     private static final Logger log = LoggerFactory.getLogger(RecordMerger.class);
 
     /** Merges a record if it is newer than the one held. A live record that was deleted here is refused. */
@@ -40,8 +48,9 @@ public record RecordMerger(
             return;
         }
         LiveInstance before = state.live().get(key);
+        InstanceRecord former = state.table().instance(key);
         // The first sync also brings instances that registered long ago.
-        boolean first = before == null && identity.isSynced() && state.table().instance(key) == null;
+        boolean first = before == null && identity.isSynced() && former == null;
         if (keepsPiece(arriving)) {
             return;
         }
@@ -59,11 +68,21 @@ public record RecordMerger(
             // An operator's write at a node that lacked the tombstone: the home removes it again.
             writer.remove(instance, TombstoneReason.EVICT);
         } else {
+            List<OperatorValue> values = state.values().inForce(key);
+            if (before != null
+                    && former != null
+                    && before.lease().isHome()
+                    && !state.table().isHome(instance)) {
+                takenOver.accept(former, instance);
+            }
             Lease lease = publisher.continueLease(instance, instance.requireEncoded(), before);
             if (first) {
                 lease.setArrival(new Arrival(state.now()));
             }
             publisher.publish(key, lease, state.live().nextAction(key));
+            if (!values.equals(state.values().inForce(key))) {
+                publisher.valuesChanged(key);
+            }
         }
     }
 

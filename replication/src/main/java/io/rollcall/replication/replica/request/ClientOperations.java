@@ -14,6 +14,7 @@ import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.TombstoneReason;
+import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.cluster.NodeIdentity;
 import io.rollcall.replication.replica.state.GrowthLimits;
@@ -23,15 +24,15 @@ import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.replication.replica.state.StatusRules;
+import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Piece;
 import io.rollcall.replication.wire.WireLimits;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The changes that clients and operators make to instances. {@link Renewals} processes renewals. */
+/** The changes that clients make to their statements. {@link Renewals} processes renewals. */
 public record ClientOperations(
         ReplicaState state,
         InstancePublisher publisher,
@@ -42,9 +43,9 @@ public record ClientOperations(
         ClientChange.Notifier notifier,
         IgnoredAddresses ignoredAddresses,
         RememberedInstances remembered,
-        ValueOperations values) {
+        Lifetimes lifetimes) {
     /**
-     * With {@code setsStatus}, the new status counts even where {@link StatusRules} would keep the old one. Such a client
+     * With {@code setsStatus}, the new status counts even where Eureka's rule would keep the old one. Such a client
      * sets no overrides, so its registration ends none.
      */
     public RequestOutcome register(
@@ -67,11 +68,17 @@ public record ClientOperations(
             renewals.renew(before, origin);
         } else {
             admit(key, arriving, held, origin, admission);
-            if (before == null && !setsStatus) {
-                endOverrideAfterEviction(key, held);
+            boolean hadGone = identity.isSynced() && lifetimes.registers(key, setsStatus);
+            boolean replacesStatus = setsStatus || hadGone || origin == RequestOrigin.EUREKA_PEER;
+            StatusState status = status(incoming, before, replacesStatus);
+            EncodedInstance encoded = statement(arriving, incoming, status, origin);
+            if (status.override() != state.table().overrideStatus(key)) {
+                writer.writeOverride(key, status.override());
+                write(key, encoded, dirty, origin);
+            } else if (hadGone || !renewsUnchanged(before, encoded, origin)) {
+                write(key, encoded, dirty, origin);
             }
-            update(arriving, dirty, incoming, before, held, origin, setsStatus);
-            if (before != null && state.live().require(key).encoded().status() != arriving.status()) {
+            if (status.stated() != arriving.status()) {
                 state.count(ReplicationCounter.STATUS_IGNORED, key);
             }
         }
@@ -108,49 +115,36 @@ public record ClientOperations(
         return Math.min(before.encoded().lastDirtyTimestamp(), held.version().dirty());
     }
 
-    /** Some clients (Micronaut) set DOWN as an override, and then stop renewing. It would keep them DOWN for good. */
-    private void endOverrideAfterEviction(InstanceKey key, @Nullable InstanceRecord held) {
-        if (!identity.isSynced()
-                || (held == null ? remembered.explainsAbsence(key) : !held.isRefutable())
-                || state.persistent().isPersistent(key)) {
-            return;
-        }
-        values.returnsAfterEviction(key);
-        if (state.table().overrideStatus(key) != null && !values.statusLingers(key)) {
-            state.count(ReplicationCounter.OVERRIDE_ENDED, key);
-            writer.writeOverride(key, null);
-        }
+    private StatusState status(RegisteredInstance incoming, @Nullable LiveInstance before, boolean setsStatus) {
+        InstanceStatus reported = incoming.instance().status();
+        InstanceStatus stated = before == null ? reported : before.encoded().status();
+        return new StatusState(stated, stated, state.table().overrideStatus(incoming.key()))
+                .registered(reported, incoming.registration().overriddenStatus(), setsStatus);
     }
 
-    /** Writes the statement with this node as the home, or only renews the lease if nothing has changed. */
-    private void update(
-            EncodedInstance arriving,
-            long dirty,
-            RegisteredInstance incoming,
-            @Nullable LiveInstance before,
-            @Nullable InstanceRecord held,
-            RequestOrigin origin,
-            boolean setsStatus) {
-        InstanceKey key = incoming.key();
-        InstanceStatus override = state.table().overrideStatus(key);
-        InstanceStatus claimed = incoming.registration().overriddenStatus();
-        boolean claims = override == null && claimed != InstanceStatus.UNKNOWN;
-        EncodedInstance encoded = arriving.withStatus(StatusRules.registered(
-                arriving.status(),
-                claims ? claimed : override,
-                before == null || setsStatus ? null : before.status(),
-                origin));
-        if (before != null
-                && held != null
-                && !claims
-                && encoded.equals(before.encoded())
-                && (state.table().isHome(held) || isSentToHome(held, origin))
-                && renewals.renew(before, origin)) {
-            return;
+    /** Marks a client's own report that equals the override, because {@link Reports} could not trust it otherwise. */
+    private static EncodedInstance statement(
+            EncodedInstance arriving, RegisteredInstance incoming, StatusState status, RequestOrigin origin) {
+        boolean isOwnReport =
+                origin == RequestOrigin.CLIENT && incoming.registration().overriddenStatus() == InstanceStatus.UNKNOWN;
+        return isOwnReport && status.stated() == status.override()
+                ? Reports.statement(incoming.instance(), status)
+                : arriving.withStatus(status.stated());
+    }
+
+    /** Renews the lease if a registration changes nothing, and returns whether it did. */
+    private boolean renewsUnchanged(@Nullable LiveInstance before, EncodedInstance encoded, RequestOrigin origin) {
+        if (before == null || !encoded.equals(before.encoded())) {
+            return false;
         }
-        if (claims) {
-            writer.writeOverride(key, claimed);
-        }
+        InstanceRecord held = state.table().requireInstance(before.key());
+        return (state.table().isHome(held) || isSentToHome(held, origin)) && renewals.renew(before, origin);
+    }
+
+    /** Writes a statement with this node as the home. */
+    void write(InstanceKey key, EncodedInstance encoded, long dirty, RequestOrigin origin) {
+        LiveInstance before = state.live().get(key);
+        InstanceRecord held = state.table().instance(key);
         if (held != null && held.isLive() && !state.table().isHome(held)) {
             state.count(ReplicationCounter.TAKEOVER_REGISTERED, key);
         }
@@ -167,9 +161,7 @@ public record ClientOperations(
     }
 
     public RequestOutcome cancel(InstanceKey key, RequestOrigin origin) {
-        LiveInstance before = remembered.has(key)
-                ? state.live().remembered(key)
-                : state.live().get(key);
+        LiveInstance before = state.live().present(key);
         InstanceRecord held = state.table().live(key);
         if (held != null) {
             // A node could refute the eviction of a long lease by a request that it received hours ago.
@@ -181,10 +173,7 @@ public record ClientOperations(
         }
         // The instance is removed first. Other nodes may receive the second write much later. In the other order, they
         // would meanwhile show an instance as UP that an operator has taken out of service.
-        values.cancelled(key);
-        if (state.table().overrideStatus(key) != null && !values.statusLingers(key)) {
-            writer.writeOverride(key, null);
-        }
+        lifetimes.cancelled(key);
         if (before == null) {
             return RequestOutcome.NOT_FOUND;
         }
@@ -208,80 +197,39 @@ public record ClientOperations(
         return RequestOutcome.DONE;
     }
 
-    public RequestOutcome setStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return changeOverride(key, value, origin, held -> {
-            if (held.status() != value) {
-                state.count(ReplicationCounter.OVERRIDE);
-                writer.writeOverride(key, value);
-                // An override applies only over UP and OUT_OF_SERVICE. For others, the statement itself changes.
-                InstanceStatus stated = held.encoded().status();
-                boolean stays = StatusRules.inForce(stated, value) == value || isOutdated(held, dirty, origin);
-                writer.changeStatus(held, stays ? stated : value, dirty);
-            }
-        });
-    }
-
-    public RequestOutcome clearStatus(InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return changeOverride(key, null, origin, held -> {
-            if (state.table().overrideStatus(key) != null) {
-                state.count(ReplicationCounter.OVERRIDE);
-                writer.writeOverride(key, null);
-                boolean stays = isOutdated(held, dirty, origin);
-                writer.changeStatus(held, stays ? held.encoded().status() : value, dirty);
-            }
-        });
-    }
-
-    /**
-     * Whether a Eureka peer's request is based on an older statement than the held one, in which the instance reports
-     * that it is down or not yet up. That report takes precedence.
-     */
-    private static boolean isOutdated(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
-        return origin == RequestOrigin.EUREKA_PEER
-                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
-                && !held.encoded().status().yieldsToOverride();
-    }
-
     public RequestOutcome putMetadata(
             InstanceKey key, Map<String, String> pairs, RequestOrigin origin, GrowthLimits admission) {
         return change(ClientChange.Kind.METADATA_SET, key, origin, held -> {
             Instance merged = held.encoded().instance().withMoreMetadata(pairs);
             WritableText.requirePairs("metadata", merged.metadata());
-            EncodedInstance encoded = EncodedInstance.of(merged);
-            if (!encoded.equals(held.encoded())) {
-                InstanceRecord record = state.table().requireInstance(key);
-                if (encoded.members().length > held.encoded().members().length) {
-                    admission.admitGrown(encoded.members().length);
-                }
-                admit(key, encoded, record, origin, admission);
+            if (EncodedInstance.of(merged).equals(held.encoded())) {
+                return;
+            }
+            EncodedInstance encoded = Reports.statement(merged, Reports.of(held, state.table()));
+            if (encoded.members().length > held.encoded().members().length) {
+                admission.admitGrown(encoded.members().length);
+            }
+            InstanceRecord record = state.table().live(key);
+            admit(key, encoded, record, origin, admission);
+            if (record == null) {
+                remembered.register(held, encoded);
+            } else {
                 Lease lease = state.table().isHome(record) ? publisher.startLease(key, encoded, held) : held.lease();
-                long dirty = record.version().dirty();
-                writer.writeEncoded(
-                        key, encoded, dirty, record, record.version().home(), lease, ActionType.ADDED);
+                Version version = record.version();
+                writer.writeEncoded(key, encoded, version.dirty(), record, version.home(), lease, ActionType.ADDED);
             }
         });
     }
 
-    /** Sets an override, or removes it if {@code status} is null. A remembered instance has no statement to change. */
-    RequestOutcome changeOverride(
-            InstanceKey key, @Nullable InstanceStatus status, RequestOrigin origin, Consumer<LiveInstance> change) {
-        ClientChange.Kind kind = status == null ? ClientChange.Kind.STATUS_CLEARED : ClientChange.Kind.STATUS_SET;
-        if (!remembered.has(key)) {
-            return change(kind, key, origin, change);
-        }
-        notifier.changed(kind, remembered.override(key, status), origin);
-        return RequestOutcome.DONE;
-    }
-
-    /** Changes a live instance. At its home, the request also renews the lease, as in a Eureka server. */
-    private RequestOutcome change(
+    /** Changes a live or remembered instance. At its home, the request also renews the lease, as in a Eureka server. */
+    RequestOutcome change(
             ClientChange.Kind kind, InstanceKey key, RequestOrigin origin, Consumer<LiveInstance> change) {
-        LiveInstance held = state.live().get(key);
+        LiveInstance held = state.live().present(key);
         if (held == null || (held.lease().isHome() && !renewals.renew(held, origin))) {
             return RequestOutcome.NOT_FOUND;
         }
         change.accept(held);
-        notifier.changed(kind, state.live().require(key), origin);
+        notifier.changed(kind, Objects.requireNonNull(state.live().present(key)), origin);
         return RequestOutcome.DONE;
     }
 }

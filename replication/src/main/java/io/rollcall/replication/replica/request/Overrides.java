@@ -1,60 +1,98 @@
 package io.rollcall.replication.replica.request;
 
+import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.replication.record.InstanceRecord;
-import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.replica.state.InstancePublisher;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.replication.replica.state.StatusRules;
+import io.rollcall.replication.replica.status.StatusState;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
-/**
- * Sets and removes overrides by Rollcall's own rules, which keep an override apart from what the instance states.
- * {@link ClientOperations} has Eureka's rules.
- */
-public record Overrides(ReplicaState state, RecordWriter writer, ClientOperations clients) {
+/** Stores the {@link StatusState} that a request for an override leads to. */
+public record Overrides(
+        ReplicaState state,
+        RecordWriter writer,
+        InstancePublisher publisher,
+        RememberedInstances remembered,
+        ClientOperations clients) {
 
-    /** Stores the override even if the instance reports that status now: it may report another one later. */
     public RequestOutcome set(InstanceKey key, InstanceStatus value, RequestOrigin origin) {
-        return clients.changeOverride(key, value, origin, held -> {
-            if (state.table().overrideStatus(key) != value) {
-                state.count(ReplicationCounter.OVERRIDE);
-                writer.writeOverride(key, value);
-            }
-            // An instance that is down gets no calls, so a drain leaves its statement. Other values must replace it.
-            InstanceStatus stated = held.encoded().status();
-            boolean stays = value == InstanceStatus.OUT_OF_SERVICE || StatusRules.inForce(stated, value) == value;
-            writer.changeStatus(held, stays ? stated : value, OptionalLong.empty());
+        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, held -> {
+            clients.lifetimes().overrideStopsLingering(key);
+            store(held, status -> status.overridden(value), OptionalLong.empty(), origin);
         });
     }
 
-    /** The instance has the status that it stated. If that is lost, UNKNOWN makes it register again. */
     public RequestOutcome clear(InstanceKey key, RequestOrigin origin) {
-        return clients.changeOverride(key, null, origin, held -> {
-            OverrideRecord override = state.table().override(key);
-            if (override != null && override.isLive()) {
-                InstanceStatus stated = held.encoded().status();
-                boolean isLost =
-                        stated == override.status() && !isOlder(state.table().requireInstance(key), override);
-                state.count(ReplicationCounter.OVERRIDE);
-                writer.writeOverride(key, null);
-                writer.changeStatus(held, isLost ? InstanceStatus.UNKNOWN : stated, OptionalLong.empty());
-            }
-        });
+        return clients.change(
+                ClientChange.Kind.STATUS_CLEARED,
+                key,
+                origin,
+                held -> store(held, StatusState::cleared, OptionalLong.empty(), origin));
+    }
+
+    public RequestOutcome setAsAtEureka(
+            InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
+        return clients.change(
+                ClientChange.Kind.STATUS_SET,
+                key,
+                origin,
+                held -> store(held, status -> status.overriddenAsAtEureka(value, held.status()), dirty, origin));
+    }
+
+    public RequestOutcome clearAsAtEureka(
+            InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
+        return clients.change(
+                ClientChange.Kind.STATUS_CLEARED,
+                key,
+                origin,
+                held -> store(held, status -> status.clearedAsAtEureka(value, true), dirty, origin));
+    }
+
+    private void store(LiveInstance held, UnaryOperator<StatusState> step, OptionalLong dirty, RequestOrigin origin) {
+        InstanceKey key = held.key();
+        StatusState before = Reports.of(held, state.table());
+        StatusState after = step.apply(before);
+        if (after.equals(before)) {
+            return;
+        }
+        // A removal follows a statement that is not UP, so that no peer shows UP in between.
+        boolean removesLast =
+                after.override() == null && after.stated() != before.stated() && after.stated() != InstanceStatus.UP;
+        if (after.override() != before.override() && !removesLast) {
+            state.count(ReplicationCounter.OVERRIDE);
+            writer.writeOverride(key, after.override());
+        }
+        EncodedInstance encoded = isOutdated(held, dirty, origin) ? held.encoded() : after.applyTo(held.encoded());
+        if (!remembered.has(key)) {
+            writer.changeStatus(held, encoded, dirty);
+        } else if (encoded.status() == before.stated()) {
+            publisher.remember(key, encoded, held.lease(), ActionType.MODIFIED);
+        } else {
+            // Only a record brings the new statement to the other nodes.
+            remembered.register(held, encoded);
+        }
+        if (removesLast) {
+            state.count(ReplicationCounter.OVERRIDE);
+            writer.writeOverride(key, null);
+            publisher.overrideChanged(key);
+        }
     }
 
     /**
-     * A later statement with the override's status may not be the instance's own: Eureka's rules write an override over
-     * DOWN and STARTING, and a Eureka server sends the status in force.
+     * Whether a Eureka peer's request is based on an older statement than the held one, in which the instance reports that
+     * it is down or not yet up. That report takes precedence.
      */
-    private static boolean isOlder(InstanceRecord statement, OverrideRecord override) {
-        long writtenAt = statement.version().life();
-        return writtenAt == override.stamp()
-                ? statement.dot().writer().equals(override.dot().writer())
-                        && statement.dot().seq() < override.dot().seq()
-                : writtenAt < override.stamp();
+    private static boolean isOutdated(LiveInstance held, OptionalLong dirty, RequestOrigin origin) {
+        return origin == RequestOrigin.EUREKA_PEER
+                && DirtyCheck.of(dirty, held.encoded().lastDirtyTimestamp()) == DirtyCheck.OLDER_409
+                && !held.encoded().status().yieldsToOverride();
     }
 }

@@ -2,7 +2,7 @@ package io.rollcall.replication.replica.request;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.OverrideRecord;
@@ -14,9 +14,13 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.SavedInstance;
+import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.OperatorValue;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -34,6 +38,9 @@ public final class RememberedInstances {
     /** Longer than any namespace, application and id that can register. */
     private static final int MAX_KEY_LENGTH = 3 * InstanceKey.MAX_LENGTH;
 
+    /** 128 KiB. If two keys share a bit, a new process may keep a drain, but no running one loses it. */
+    private static final int EARLY_RENEWAL_BITS = 1 << 20;
+
     private final ReplicaState state;
     private final RecordWriter writer;
     private final InstancePublisher publisher;
@@ -44,6 +51,11 @@ public final class RememberedInstances {
 
     /** The instances that clients cancelled before the last list was restored; null unless a list is expected. */
     private @Nullable Set<InstanceKey> earlyCancels;
+
+    /** The hashes of the keys that tried to renew before the last list was restored. */
+    private final BitSet earlyRenewals = new BitSet();
+
+    private Duration downtime = Duration.ZERO;
 
     /** Until when an override without any record of its instance may belong to an instance that another node remembers. */
     private long peersRememberUntil;
@@ -71,8 +83,57 @@ public final class RememberedInstances {
     }
 
     /** Whether a restart may be the reason why a key has no record. Otherwise its tombstone has been collected. */
-    boolean explainsAbsence(InstanceKey key) {
-        return has(key) || earlyCancels != null || state.now() < peersRememberUntil;
+    boolean mayBeRememberedElsewhere() {
+        return earlyCancels != null || state.now() < peersRememberUntil;
+    }
+
+    /** The time since the lease ended that the instance had when this node stopped; negative if it still runs. */
+    long sinceLeaseEndNanos(LiveInstance instance) {
+        return sinceLeaseEndNanos(
+                instance.key(),
+                instance.encoded(),
+                state.now() - instance.lease().renewedAt());
+    }
+
+    private long sinceLeaseEndNanos(InstanceKey key, EncodedInstance encoded, long rememberedNanos) {
+        long downNanos = earlyRenewals.get(bit(key)) ? 0 : downtime.toNanos();
+        return downNanos
+                + rememberedNanos
+                - state.leases().lifetime(encoded.lease()).toNanos();
+    }
+
+    private static int bit(InstanceKey key) {
+        return Math.floorMod(key.hashCode(), EARLY_RENEWAL_BITS);
+    }
+
+    /**
+     * Notes the renewal of a key without a record. An instance with an override or values gets one, so that all nodes
+     * know that its client ran through the restart.
+     *
+     * @return whether the renewal must succeed. After a 404, the client could register at another node before the record
+     *     arrives there, and that node would take it for a new process
+     */
+    boolean renewed(InstanceKey key) {
+        if (earlyCancels != null) {
+            earlyRenewals.set(bit(key));
+        }
+        LiveInstance instance = state.live().remembered(key);
+        if (instance == null
+                || (state.table().overrideStatus(key) == null
+                        && state.values().all(key).isEmpty())
+                || Marks.isOfNacos(instance.encoded())) {
+            return false;
+        }
+        register(instance, Reports.statement(instance.encoded().instance(), Reports.of(instance, state.table())));
+        return sinceLeaseEndNanos(instance) >= 0;
+    }
+
+    /** Gives a remembered instance a record and a lease, with this node as its home. */
+    void register(LiveInstance instance, EncodedInstance encoded) {
+        InstanceKey key = instance.key();
+        long dirty = writer.limitTimestamp(encoded.lastDirtyTimestamp(), null, false);
+        Lease lease = publisher.startLease(key, encoded, instance);
+        writer.writeEncoded(key, encoded, dirty, null, state.table().self(), lease, ActionType.MODIFIED);
     }
 
     public boolean has(InstanceKey key) {
@@ -80,7 +141,8 @@ public final class RememberedInstances {
     }
 
     /** Lists an instance for one lease and at least for {@code least}, unless its key has a record. */
-    public void restore(SavedInstance saved, Duration least) {
+    public void restore(SavedInstance saved, Duration least, Duration nodeWasDown) {
+        downtime = nodeWasDown;
         InstanceKey key = saved.key();
         InstanceRecord held = state.table().instance(key);
         if ((held != null && !held.isLive()) || state.persistent().isPersistent(key)) {
@@ -91,12 +153,11 @@ public final class RememberedInstances {
             writer.withdrawOverride(key);
             return;
         }
-        OverrideRecord override = state.table().override(key);
-        if (saved.overrideStamp() > (override == null ? 0 : override.stamp())) {
-            writer.restoreOverride(key, saved.override(), saved.overrideStamp());
-            publisher.overrideChanged(key);
-        }
-        saved.values().forEach(value -> values.restore(key, value));
+        boolean isOfNewProcess = held != null
+                && state.table().isHome(held)
+                && sinceLeaseEndNanos(key, saved.encoded(), 0) >= 0
+                && !Marks.isOfNacos(held.requireEncoded());
+        restoreOverrideAndValues(isOfNewProcess ? saved.ended() : saved, true);
         if (held == null) {
             Duration lease = Objects.requireNonNullElse(
                     saved.longLeaseLeft(),
@@ -113,6 +174,38 @@ public final class RememberedInstances {
         }
     }
 
+    /**
+     * Replaces the override and the values that a peer has provided, as far as the last list has later ones. That peer may
+     * have started from an older list.
+     */
+    public void correct(SavedInstance saved) {
+        if (!state.persistent().isPersistent(saved.key())) {
+            restoreOverrideAndValues(saved, false);
+        }
+    }
+
+    /** @param adds whether to restore also what replaces nothing. A peer that knows the registry may have seen its end */
+    private void restoreOverrideAndValues(SavedInstance saved, boolean adds) {
+        InstanceKey key = saved.key();
+        List<OperatorValue> before = state.values().inForce(key);
+        OverrideRecord override = state.table().override(key);
+        if (override == null ? adds && saved.overrideStamp() > 0 : saved.overrideStamp() > override.stamp()) {
+            writer.restoreOverride(key, saved.override(), saved.overrideStamp());
+            publisher.overrideChanged(key);
+        }
+        if (adds || !before.isEmpty()) {
+            saved.removedPieces().forEach(values::restoreRemoval);
+        }
+        for (OperatorValue value : saved.values()) {
+            if (adds || state.values().inForce(key, value.name()).isPresent()) {
+                values.restore(key, value);
+            }
+        }
+        if (!before.equals(state.values().inForce(key))) {
+            publisher.valuesChanged(key);
+        }
+    }
+
     /** Cancels an instance that has no live record. Its tombstone also removes it at the other nodes that remember it. */
     void cancel(InstanceKey key, RequestOrigin origin) {
         LiveInstance instance = state.live().remembered(key);
@@ -124,27 +217,6 @@ public final class RememberedInstances {
                 && key.app().length() + key.id().length() <= MAX_KEY_LENGTH) {
             earlyCancels.add(key);
         }
-    }
-
-    /** Sets an operator's override of a remembered instance, or removes it if {@code status} is null. Returns the result. */
-    LiveInstance override(InstanceKey key, @Nullable InstanceStatus status) {
-        if (state.table().overrideStatus(key) != status) {
-            state.count(ReplicationCounter.OVERRIDE);
-            writer.writeOverride(key, status);
-            publisher.overrideChanged(key);
-        }
-        return Objects.requireNonNull(state.live().remembered(key));
-    }
-
-    /** Forgets an instance whose key has a persistent entry now. Returns whether it was remembered. */
-    public boolean supersede(InstanceKey key) {
-        boolean was = has(key);
-        if (was) {
-            forget(key);
-            values.end(key);
-            writer.withdrawOverride(key);
-        }
-        return was;
     }
 
     /** Removes the instances whose time is over. It writes no tombstone: they may renew at a node beyond a partition. */
@@ -161,7 +233,7 @@ public final class RememberedInstances {
         }
     }
 
-    private void forget(InstanceKey key) {
+    void forget(InstanceKey key) {
         publisher.remove(key);
         state.live().countUnnamedChange(state.now());
     }

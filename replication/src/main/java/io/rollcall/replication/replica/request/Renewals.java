@@ -20,6 +20,7 @@ public record Renewals(
         RecordWriter writer,
         NodeIdentity identity,
         TakeoverRules takeovers,
+        RememberedInstances remembered,
         ClientChange.Notifier notifier) {
     private static final RequestOutcome.NotReady SYNCING =
             new RequestOutcome.NotReady("this node is still learning what the others know; ask again, or ask another");
@@ -43,10 +44,10 @@ public record Renewals(
 
     public RequestOutcome renew(
             InstanceKey key, OptionalLong dirty, @Nullable InstanceStatus claimed, RequestOrigin origin) {
-        LiveInstance before = state.live().get(key);
-        if (before == null) {
+        if (state.live().get(key) == null && !remembered.renewed(key)) {
             return identity.isSynced() ? RequestOutcome.NOT_FOUND : SYNCING;
         }
+        LiveInstance before = state.live().require(key);
         boolean isHome = before.lease().isHome();
         if (before.status() == InstanceStatus.UNKNOWN || !renew(before, origin)) {
             return RequestOutcome.NOT_FOUND;
@@ -83,7 +84,10 @@ public record Renewals(
         if (state.table().overrideStatus(held.key()) != claimed) {
             writer.writeOverride(held.key(), claimed);
             InstanceStatus now = held.status();
-            writer.changeStatus(held, now.yieldsToOverride() ? held.encoded().status() : now, OptionalLong.empty());
+            writer.changeStatus(
+                    held,
+                    now.yieldsToOverride() ? held.encoded() : held.encoded().withStatus(now),
+                    OptionalLong.empty());
         }
     }
 

@@ -33,4 +33,9 @@ public interface GrowthLimits {
     default long longTombstoneBytes() {
         return Long.MAX_VALUE;
     }
+
+    /** The heap that the tombstones of an operator's values may take. */
+    default long valueTombstoneBytes() {
+        return Long.MAX_VALUE;
+    }
 }

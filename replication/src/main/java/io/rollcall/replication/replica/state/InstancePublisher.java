@@ -10,6 +10,7 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
+import io.rollcall.replication.replica.status.StatusRules;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ public record InstancePublisher(
                 key,
                 kind,
                 encoded,
-                StatusRules.inForce(encoded.status(), override),
+                StatusRules.shown(encoded, override, null),
                 override == null ? InstanceStatus.UNKNOWN : override,
                 lease,
                 state.wallMillis(),
@@ -189,6 +190,6 @@ public record InstancePublisher(
     }
 
     private boolean isUp(InstanceKey key, EncodedInstance encoded) {
-        return StatusRules.inForce(encoded.status(), state.table().overrideStatus(key)) == InstanceStatus.UP;
+        return StatusRules.shown(encoded, state.table().overrideStatus(key), null) == InstanceStatus.UP;
     }
 }

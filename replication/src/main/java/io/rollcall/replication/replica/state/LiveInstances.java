@@ -57,6 +57,12 @@ public final class LiveInstances {
         return unlisted == null ? null : unlisted.instance;
     }
 
+    /** Returns the instance if it is listed, hidden or remembered. */
+    public @Nullable LiveInstance present(InstanceKey key) {
+        LiveInstance live = get(key);
+        return live != null ? live : remembered.get(key);
+    }
+
     public LiveInstance require(InstanceKey key) {
         LiveInstance instance = get(key);
         if (instance == null) {

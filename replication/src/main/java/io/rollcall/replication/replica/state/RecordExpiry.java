@@ -113,8 +113,9 @@ public final class RecordExpiry {
         return longTombstones.bytes();
     }
 
-    public void collectTombstones(long mostLongBytes) {
-        endLongLeases(mostLongBytes);
+    public void collectTombstones(GrowthLimits limits) {
+        endLongLeases(limits.longTombstoneBytes());
+        collectExcessPieces(limits.valueTombstoneBytes());
         long before = state.now() - state.settings().tombstoneTtl().toNanos();
         for (Iterator<Aging> oldest = tombstones.values().iterator(); oldest.hasNext(); ) {
             Aging old = oldest.next();
@@ -126,6 +127,16 @@ public final class RecordExpiry {
                 table.remove(old.record);
                 state.count(ReplicationCounter.COLLECTED);
             }
+        }
+    }
+
+    /** A peer that has missed such a tombstone is below its writer's floor, so it learns of the removal by a full copy. */
+    private void collectExcessPieces(long mostBytes) {
+        RegistryRecord excess;
+        while ((excess = state.values().excessTombstone(mostBytes)) != null) {
+            tombstones.remove(RecordName.of(excess));
+            table.remove(excess);
+            state.count(ReplicationCounter.COLLECTED);
         }
     }
 

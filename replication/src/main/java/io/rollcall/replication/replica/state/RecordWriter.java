@@ -65,10 +65,10 @@ public final class RecordWriter {
     }
 
     /** Writes a statement again with another status, and with a later timestamp if one is given. */
-    public void changeStatus(LiveInstance held, InstanceStatus status, OptionalLong dirty) {
+    public void changeStatus(LiveInstance held, EncodedInstance changed, OptionalLong dirty) {
         InstanceKey key = held.key();
         InstanceRecord record = table.requireInstance(key);
-        EncodedInstance encoded = held.encoded().withStatus(status);
+        EncodedInstance encoded = changed;
         long versionDirty = record.version().dirty();
         if (DirtyCheck.of(dirty, encoded.lastDirtyTimestamp()) == DirtyCheck.NEWER_404) {
             encoded = EncodedInstance.of(encoded.instance().withLastDirtyTimestamp(dirty.getAsLong()));

@@ -4,7 +4,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.replication.replica.values.Piece;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrideStamp the stamp of the override or of its removal; 0 if there was neither
  * @param longLeaseLeft the rest of a long lease, whose client may never renew; null for any other lease, and if
  *     another node receives the renewals
+ * @param removedPieces of the values that were removed lately, which an older list of another node may still have
  */
 public record SavedInstance(
         InstanceKey key,
@@ -24,4 +27,15 @@ public record SavedInstance(
         long registeredAtMillis,
         long serviceUpAtMillis,
         @Nullable Duration longLeaseLeft,
-        List<OperatorValue> values) {}
+        List<OperatorValue> values,
+        List<InstanceKey> removedPieces) {
+
+    /** The same with the removals of its override and values. */
+    public SavedInstance ended() {
+        List<InstanceKey> removed = new ArrayList<>(removedPieces);
+        values.forEach(value -> removed.addAll(Piece.keys(key, value)));
+        long stamp = override == null ? overrideStamp : overrideStamp + 1;
+        return new SavedInstance(
+                key, encoded, null, stamp, registeredAtMillis, serviceUpAtMillis, longLeaseLeft, List.of(), removed);
+    }
+}

@@ -1,19 +1,17 @@
 package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.Footprint;
+import io.rollcall.replication.replica.status.StatusRules;
+import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
-import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.replica.values.ValueTable;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -26,7 +24,7 @@ public final class ShownInstances implements ChangeListener {
     private final ValueTable values;
     private final ChangeListener readers;
 
-    /** Only the listed instances that have values. */
+    /** Only the listed instances that differ from their statements. */
     private final Map<InstanceKey, LiveInstance> shown = new ConcurrentHashMap<>();
 
     private final AtomicLong bytes = new AtomicLong();
@@ -39,8 +37,10 @@ public final class ShownInstances implements ChangeListener {
     @Override
     public void changed(LiveInstance stated) {
         List<OperatorValue> over = values.inForce(stated.key());
-        LiveInstance now = over.isEmpty() ? stated : overlaid(stated, over);
-        boolean keeps = !over.isEmpty() && stated.action() != ActionType.DELETED;
+        boolean differs =
+                !over.isEmpty() || StatusState.markOf(stated.encoded()).isPresent();
+        LiveInstance now = differs ? overlaid(stated, over) : stated;
+        boolean keeps = differs && stated.action() != ActionType.DELETED;
         LiveInstance before = keeps ? shown.put(stated.key(), now) : shown.remove(stated.key());
         if (keeps || before != null) {
             bytes.addAndGet((keeps ? footprint(now) : 0) - (before == null ? 0 : footprint(before)));
@@ -49,19 +49,17 @@ public final class ShownInstances implements ChangeListener {
     }
 
     private static LiveInstance overlaid(LiveInstance stated, List<OperatorValue> over) {
-        Map<String, String> pairs = new LinkedHashMap<>();
-        over.forEach(value -> pairs.put(value.name(), value.text()));
-        Instance instance = Overlay.apply(stated.encoded().instance(), new ValueEdit(pairs, Set.of(), false));
+        EncodedInstance encoded = EncodedInstance.of(
+                Overlay.apply(StatusState.unmarked(stated.encoded().instance()), over));
         InstanceStatus override = stated.overriddenStatus();
-        InstanceStatus status =
-                StatusRules.inForce(instance.status(), override == InstanceStatus.UNKNOWN ? null : override);
         return new LiveInstance(
                 stated.key(),
                 stated.kind(),
-                EncodedInstance.of(instance),
-                status == InstanceStatus.UP && Overlay.isHiddenByWeight(instance.metadata())
-                        ? InstanceStatus.OUT_OF_SERVICE
-                        : status,
+                encoded,
+                StatusRules.shown(
+                        encoded, // An override UNKNOWN shows only in the status.
+                        override == InstanceStatus.UNKNOWN && stated.status() != override ? null : override,
+                        null),
                 override,
                 stated.lease(),
                 stated.lastUpdatedMillis(),

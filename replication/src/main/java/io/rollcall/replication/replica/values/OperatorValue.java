@@ -1,5 +1,7 @@
 package io.rollcall.replication.replica.values;
 
+import io.rollcall.client.model.Destination;
+
 /**
  * One metadata entry that an operator has set for an instance. The weight is the entry {@code rollcall.weight}.
  *
@@ -10,6 +12,17 @@ public record OperatorValue(String name, String text, String author, long setAtM
 
     /** Readers never see this value. It says that the override of the status lingers, unless that was set later. */
     static final String LINGERING_STATUS = "rollcall.lingering-status";
+
+    /** Whether a value can have this name. The other names that begin with {@code rollcall.} are marks of the registry. */
+    public static boolean isName(String name) {
+        return !name.startsWith("rollcall.")
+                || name.equals(Destination.OPERATOR_WEIGHT)
+                || name.equals(LINGERING_STATUS);
+    }
+
+    public OperatorValue at(long otherMillis) {
+        return new OperatorValue(name, text, author, otherMillis, lingers);
+    }
 
     public boolean isShown() {
         return !name.equals(LINGERING_STATUS);

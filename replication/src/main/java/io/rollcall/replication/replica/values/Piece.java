@@ -31,6 +31,7 @@ public record Piece(String tag, int index, int count, String text) {
     private static final int TEXT_LENGTH = 208;
 
     private static final int TAG_LENGTH = 16;
+    private static final int TABLE_BYTES = 500;
     private static final Pattern FORM =
             Pattern.compile(Pattern.quote(PREFIX) + "([\\w-]{16}):(\\d{1,3}):(\\d{1,3}):([\\w-]+)");
 
@@ -40,6 +41,11 @@ public record Piece(String tag, int index, int count, String text) {
     /** Whether a record belongs to a value, and not to an instance. */
     public static boolean isPiece(InstanceKey key) {
         return key.id().startsWith(PREFIX);
+    }
+
+    /** The heap that a piece takes beyond its record: its part of the joined value, and its places in the tables. */
+    public static long addedBytes(InstanceKey key) {
+        return TABLE_BYTES + 2L * key.id().length();
     }
 
     /** Returns null for any other key. */

@@ -10,15 +10,20 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the {@link Piece pieces} in the table of records to values. Guarded by the replica's lock; any thread may call
- * {@link #inForce}.
+ * Joins the {@link Piece pieces} in the table of records to values. The latest value of a name decides, also if it was
+ * removed: an older one from a last list or from beyond a partition does not count. Guarded by the replica's lock; any
+ * thread may call {@link #inForce}, {@link #removals} and {@link #bytes}.
  */
 public final class ValueTable implements RecordTable.Observer {
 
@@ -33,6 +38,11 @@ public final class ValueTable implements RecordTable.Observer {
     /** By instance, oldest first. Two nodes can set one name at the same time, so a name can occur twice. */
     private final Map<InstanceKey, List<OperatorValue>> values = new ConcurrentHashMap<>();
 
+    /** By instance and name, the latest value whose tombstones still exist. */
+    private final Map<InstanceKey, Map<String, OperatorValue>> removed = new ConcurrentHashMap<>();
+
+    private final RemovedPieces tombstones = new RemovedPieces();
+    private final AtomicLong bytes = new AtomicLong();
     private final Listener events;
 
     @FunctionalInterface
@@ -52,6 +62,13 @@ public final class ValueTable implements RecordTable.Observer {
         private final TreeMap<Integer, OverrideRecord> records = new TreeMap<>();
         private Piece.@Nullable Content content;
         private boolean counts;
+
+        private Piece.@Nullable Content join() {
+            return Piece.read(records.values().stream()
+                    .map(record -> record.key().id())
+                    .map(id -> id.substring(id.lastIndexOf(':') + 1))
+                    .collect(Collectors.joining()));
+        }
 
         public List<InstanceKey> liveKeys() {
             return records.values().stream()
@@ -80,23 +97,45 @@ public final class ValueTable implements RecordTable.Observer {
         }
         boolean isWhole = assembly.records.size() == piece.count();
         if (isWhole && assembly.content == null) {
-            assembly.content = Piece.read(assembly.records.values().stream()
-                    .map(record -> record.key().id())
-                    .map(id -> id.substring(id.lastIndexOf(':') + 1))
-                    .collect(Collectors.joining()));
+            assembly.content = assembly.join();
         }
-        boolean counts = isWhole && assembly.records.values().stream().allMatch(OverrideRecord::isLive);
-        if (assembly.content != null && counts != assembly.counts) {
-            assembly.counts = counts;
-            InstanceKey instance = new InstanceKey(name.app(), assembly.content.id());
-            OperatorValue value = assembly.content.value();
-            update(instance, value, counts);
-            boolean isReplaced = !counts
-                    && all(instance).stream().anyMatch(other -> other.name().equals(value.name()));
-            if (value.isShown() && !isReplaced) {
-                events.valueChanged(instance, value, counts, changed);
+        boolean isReplaced = assembly.content != null && index(assembly, assembly.content, isWhole, changed);
+        if (before != null) {
+            bytes.addAndGet(-Piece.addedBytes(before.key()));
+            tombstones.remove(before);
+        }
+        if (now != null) {
+            bytes.addAndGet(Piece.addedBytes(now.key()));
+            if (!now.isLive()) {
+                tombstones.add(now, isReplaced);
             }
         }
+    }
+
+    /** Files a value as live or removed, and returns whether its name has a value in force. */
+    private boolean index(Assembly assembly, Piece.Content content, boolean isWhole, RegistryRecord write) {
+        InstanceKey instance = new InstanceKey(write.key().app(), content.id());
+        OperatorValue value = content.value();
+        Optional<OperatorValue> before = inForce(instance, value.name());
+        boolean counts = isWhole && assembly.records.values().stream().allMatch(OverrideRecord::isLive);
+        if (counts != assembly.counts) {
+            assembly.counts = counts;
+            update(instance, value, counts);
+        }
+        if (isWhole && !counts) {
+            removed.computeIfAbsent(instance, unseen -> new ConcurrentHashMap<>(2))
+                    .merge(value.name(), value, BinaryOperator.maxBy(ORDER));
+        } else {
+            removed.computeIfPresent(instance, (key, byName) -> {
+                byName.remove(value.name(), value);
+                return byName.isEmpty() ? null : byName;
+            });
+        }
+        Optional<OperatorValue> after = inForce(instance, value.name());
+        if (value.isShown() && !after.equals(before)) {
+            events.valueChanged(instance, after.orElse(value), after.isPresent(), write);
+        }
+        return after.isPresent();
     }
 
     private void update(InstanceKey instance, OperatorValue value, boolean counts) {
@@ -123,15 +162,54 @@ public final class ValueTable implements RecordTable.Observer {
                 : new InstanceKey(pieceKey.app(), assembly.content.id());
     }
 
-    /** The latest value of each name, sorted by name. */
+    /** The latest value of each name unless it was removed, sorted by name. */
     public List<OperatorValue> inForce(InstanceKey instance) {
         List<OperatorValue> all = all(instance);
-        if (all.size() < 2) {
+        if (all.isEmpty()) {
             return all;
         }
+        Map<String, OperatorValue> gone = removed.getOrDefault(instance, Map.of());
         Map<String, OperatorValue> latest = new TreeMap<>();
-        all.forEach(value -> latest.put(value.name(), value));
+        for (OperatorValue value : all) {
+            if (ORDER.compare(value, gone.getOrDefault(value.name(), value)) >= 0) {
+                latest.put(value.name(), value);
+            }
+        }
         return List.copyOf(latest.values());
+    }
+
+    public Optional<OperatorValue> inForce(InstanceKey instance, String name) {
+        return inForce(instance).stream()
+                .filter(value -> value.name().equals(name))
+                .findAny();
+    }
+
+    /** The pieces of the latest values that were removed and not replaced. */
+    public List<InstanceKey> removals(InstanceKey instance) {
+        return removed.getOrDefault(instance, Map.of()).values().stream()
+                .filter(value -> inForce(instance, value.name()).isEmpty())
+                .sorted(ORDER.reversed())
+                .limit(ValueEdit.MAX_VALUES)
+                .flatMap(value -> Piece.keys(instance, value).stream())
+                .toList();
+    }
+
+    /** When the latest value was set, live or removed; 0 if there is none. */
+    public long lastSetAtMillis(InstanceKey instance) {
+        return Stream.concat(all(instance).stream(), removed.getOrDefault(instance, Map.of()).values().stream())
+                .mapToLong(OperatorValue::setAtMillis)
+                .max()
+                .orElse(0);
+    }
+
+    /** The next tombstone to delete early; null if all of them fit into the given heap. */
+    public @Nullable RegistryRecord excessTombstone(long mostBytes) {
+        return tombstones.firstBeyond(mostBytes);
+    }
+
+    /** The heap of this table, without the records. */
+    public long bytes() {
+        return bytes.get();
     }
 
     /** Includes the values that later ones hide. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
@@ -17,6 +18,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.values.Piece;
 import io.rollcall.replication.replica.values.ValueEdit;
@@ -166,8 +168,48 @@ class ValueOperationsTest {
     }
 
     @Test
+    void a_weight_that_keeps_changing_takes_bounded_heap_and_displaces_no_removal() {
+        node.replica.limitBy(new GrowthLimits() {
+            @Override
+            public long valueTombstoneBytes() {
+                return 20_000;
+            }
+        });
+        set(node, "owner", "anna");
+        List<InstanceKey> ofOwner =
+                pieces(node).stream().map(RegistryRecord::key).toList();
+        node.replica.editValues(key("a"), new ValueEdit(Map.of(), Set.of("owner"), false));
+
+        for (int weight = 1; weight <= 500; weight++) {
+            set(node, WEIGHT, Integer.toString(weight));
+            node.renew("a");
+            node.passSeconds(1);
+        }
+
+        assertThat(node.replica.bytes()).isBetween(15_000L, 25_000L);
+        assertThat(shown(node)).isEqualTo(Map.of("version", "1", WEIGHT, "500"));
+        assertThat(pieces(node)).extracting(RegistryRecord::key).containsAll(ofOwner);
+    }
+
+    @Test
+    void the_removal_of_a_value_also_ends_an_older_one_that_arrives_later() {
+        TestNode other = new TestNode("other");
+        other.register(instance);
+        set(other, WEIGHT, "0");
+        node.passSeconds(1);
+        set(node, WEIGHT, "5");
+        node.replica.editValues(key("a"), new ValueEdit(Map.of(), Set.of(WEIGHT), false));
+
+        node.merge(pieces(other));
+
+        assertThat(node.replica.values(key("a"))).isEmpty();
+        node.passSeconds(3);
+        assertThat(pieces(node)).noneMatch(RegistryRecord::isLive);
+    }
+
+    @Test
     void too_large_values_are_refused_and_change_nothing() {
-        assertThatThrownBy(() -> set(node, "a", "x".repeat(ValueOperations.MAX_CHARACTERS)))
+        assertThatThrownBy(() -> set(node, "a", "x".repeat(ValueEdit.MAX_CHARACTERS)))
                 .isInstanceOf(InvalidInstanceException.class)
                 .hasMessageContaining("8192 characters");
         assertThat(pieces(node)).isEmpty();

@@ -12,6 +12,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.replica.TestNode;
+import io.rollcall.replication.replica.status.StatusRules;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +61,7 @@ class PermanentLeaseTest {
                 key("a"),
                 InstanceKind.PERSISTENT,
                 stated,
-                StatusRules.inForce(stated.status(), InstanceStatus.DOWN),
+                StatusRules.shown(stated, InstanceStatus.DOWN, null),
                 InstanceStatus.DOWN,
                 lease,
                 START,

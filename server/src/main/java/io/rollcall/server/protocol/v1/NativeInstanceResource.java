@@ -94,7 +94,8 @@ public record NativeInstanceResource(
         Admission.audit(asked.head(), named::toString);
         RegisteredInstance stored =
                 new RegisteredInstance(asked.namespace().stored(incoming.instance()), incoming.registration());
-        return answer(new Change.Register(stored, Parameters.mode(ephemeral), precondition), asked);
+        Change.Register register = new Change.Register(stored, Parameters.mode(ephemeral), precondition);
+        return answer(registry.mode(register) == Mode.PERSISTENT ? register.settingStatus() : register, asked);
     }
 
     @DELETE

@@ -74,7 +74,7 @@ public final class InstanceHistory {
         return startedAt;
     }
 
-    long now() {
+    public long now() {
         return wall.millis();
     }
 
@@ -140,6 +140,14 @@ public final class InstanceHistory {
      */
     public void add(InstanceKey key, EventType type, String says, String author) {
         add(key, new InstanceEvent(now(), type, says, author, null, 1));
+    }
+
+    public void statusIgnored(InstanceKey key, String author) {
+        add(
+                key,
+                EventType.STATUS_IGNORED,
+                "kept its status, because a new registration does not switch between UP and OUT_OF_SERVICE",
+                author);
     }
 
     /** Records that a limit refused a registration. */

@@ -57,11 +57,7 @@ public final class ReplicaHistory implements InstanceEventListener {
                         key,
                         EventType.CONFLICT,
                         "keeps its old address, because the clock of its new machine is behind. Set that clock");
-            case STATUS_IGNORED ->
-                add(
-                        key,
-                        EventType.STATUS_IGNORED,
-                        "kept its status, because a new registration does not switch between UP and OUT_OF_SERVICE");
+            case STATUS_IGNORED -> history.statusIgnored(key, replica.author());
             default -> cause = event;
         }
     }

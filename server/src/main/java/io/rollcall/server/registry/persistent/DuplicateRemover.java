@@ -47,7 +47,8 @@ final class DuplicateRemover {
     }
 
     private boolean isDuplicate(InstanceKey key) {
-        return isPersistent.test(key) && (replica.has(key) || replica.lastList().remembered(key) != null);
+        return isPersistent.test(key)
+                && (replica.has(key) || replica.lastList().remembered(key) != null || replica.hasLeftovers(key));
     }
 
     private void confirm() {

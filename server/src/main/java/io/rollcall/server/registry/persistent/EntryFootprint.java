@@ -20,6 +20,6 @@ public final class EntryFootprint {
 
     public static long of(InstanceKey key, EncodedInstance encoded) {
         // The view has a copy of its own of such a statement.
-        return ADDED_BYTES + Footprint.of(key, encoded) + (ShownEntry.lacksVip(encoded) ? Footprint.of(encoded) : 0);
+        return ADDED_BYTES + Footprint.of(key, encoded) + (ShownEntry.needsCopy(encoded) ? Footprint.of(encoded) : 0);
     }
 }

@@ -4,7 +4,6 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.client.wire.WritableText;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.Command;
 import io.rollcall.raft.entry.Expected;
@@ -20,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -54,7 +52,7 @@ public final class EntryProposals {
                 .map(stated -> EntryFootprint.of(key, stated) - EntryFootprint.of(before))
                 .orElse(0L);
         boolean isNew = before == null && command instanceof Command.Register;
-        return history.attributed(key, before, author, ifAdmitted(key, added, isNew, store -> store.propose(command)));
+        return history.attributed(key, before, author, ifAdmitted(key, added, isNew, command));
     }
 
     /**
@@ -70,23 +68,12 @@ public final class EntryProposals {
                         : CompletableFuture.completedFuture(result));
     }
 
-    /** Throws {@link io.rollcall.client.model.InvalidInstanceException} if the entry would be invalid or too large. */
-    public CompletableFuture<ProposeResult> putMetadata(InstanceKey key, Map<String, String> pairs, String author) {
-        PersistentEntry before = entries.entry(key);
-        long added = before == null ? 0 : addedBy(pairs, before);
-        return history.attributed(
-                key, before, author, ifAdmitted(key, added, false, store -> store.putMetadata(key, pairs)));
-    }
-
-    private long addedBy(Map<String, String> pairs, PersistentEntry before) {
-        Instance merged = before.instance().withMoreMetadata(pairs);
-        WritableText.requirePairs("metadata", merged.metadata());
-        EncodedInstance after = PersistentEntry.encode(merged);
-        long added = EntryFootprint.of(before.key(), after) - EntryFootprint.of(before);
-        if (added > 0) {
-            limits.admitGrown(after.members().length);
+    /** Throws {@link io.rollcall.client.model.InvalidInstanceException} if more metadata makes an entry too large. */
+    public void admitGrown(Instance before, Instance after) {
+        int bytes = PersistentEntry.encode(after).members().length;
+        if (bytes > EncodedInstance.of(before).members().length) {
+            limits.admitGrown(bytes);
         }
-        return added;
     }
 
     public CompletableFuture<ProposeResult> barrier() {
@@ -95,24 +82,20 @@ public final class EntryProposals {
     }
 
     /** Starts a proposal if the registry has room for {@code added} bytes, and for one more instance if it is new. */
-    private CompletableFuture<ProposeResult> ifAdmitted(
-            InstanceKey key,
-            long added,
-            boolean isNew,
-            Function<PersistentStore, CompletableFuture<ProposeResult>> proposal) {
+    private CompletableFuture<ProposeResult> ifAdmitted(InstanceKey key, long added, boolean isNew, Command command) {
         PersistentStore store = entries.store();
         if (store == null) {
             return refused();
         }
         if (added <= 0) {
-            return proposal.apply(store);
+            return store.propose(command);
         }
         try {
             reserve(key, added, isNew);
         } catch (RegistryFullException full) {
             return CompletableFuture.completedFuture(new ProposeResult.Full(String.valueOf(full.getMessage())));
         }
-        return proposal.apply(store).whenComplete((result, failure) -> {
+        return store.propose(command).whenComplete((result, failure) -> {
             bytes.addAndGet(-added);
             if (isNew) {
                 count(key, -1);

@@ -97,6 +97,12 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         return shown == null ? null : shown.instance();
     }
 
+    /** The same without the operator's values. It decodes the entry. */
+    public @Nullable LiveInstance registered(InstanceKey key) {
+        ShownEntry shown = entries.get(key);
+        return shown == null ? null : shown.registered();
+    }
+
     public @Nullable PersistentEntry entry(InstanceKey key) {
         ShownEntry shown = entries.get(key);
         return shown == null ? null : shown.entry();
@@ -209,7 +215,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         Joined parts = joined();
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
-        boolean known = before != null || parts.replica.get(key) != null;
+        boolean known = before != null || parts.replica.shown(key) != null;
         ShownEntry now = ShownEntry.of(entry, parts.replica.noted(key), known ? ActionType.MODIFIED : ActionType.ADDED);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));
@@ -227,14 +233,13 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         ShownEntry gone = entries.remove(key);
         if (gone != null) {
             bytes.add(key, -EntryFootprint.of(gone.entry()));
-            LiveInstance ephemeral = parts.replica.get(key);
+            LiveInstance ephemeral = parts.replica.own(key);
             view.show(
-                    ephemeral == null
-                            ? gone.instance().deleted(gone.instance().lastUpdatedMillis())
-                            : parts.replica.withValues(ephemeral));
+                    ephemeral == null ? gone.instance().deleted(gone.instance().lastUpdatedMillis()) : ephemeral);
             parts.checks.entryGone(key);
             loop.execute(() -> {
-                if (!isPersistent(key)) {
+                // After a release, its node replaces the note by the override, which may arrive before the statement.
+                if (last == null && !isPersistent(key)) {
                     parts.replica.note(key, null);
                 }
             });

@@ -5,11 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.status.InstanceState;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -66,15 +65,15 @@ final class ReleasedInstances {
     }
 
     private void register(PersistentEntry last, Release release, Replica replica, long since) {
-        RegisteredInstance instance =
-                new RegisteredInstance(release.toEphemeral.apply(last.instance()), Registration.NONE);
+        InstanceState entry = StoredEntry.of(last).state();
+        InstanceState instance = entry.with(release.toEphemeral.apply(entry.registered()));
         // The lease starts now, and the instance must renew it from here on.
         if (!(replica.registerReleased(instance) instanceof RequestOutcome.NotReady no)) {
             release.registered.complete(null);
         } else if (loop.nanos() - since < RELEASED_WITHIN.toNanos()) {
             loop.after(RETRY_DELAY, () -> register(last, release, replica, since));
         } else {
-            log.warn("could not register the released entry {} as an ephemeral instance: {}", instance.key(), no.why());
+            log.warn("could not register the released entry {} as an ephemeral instance: {}", last.key(), no.why());
         }
     }
 }

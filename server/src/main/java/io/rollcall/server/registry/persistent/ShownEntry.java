@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.persistent;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
@@ -9,46 +10,58 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.replication.replica.status.StatusRules;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A persistent entry, and the instance that clients see of it. */
 record ShownEntry(PersistentEntry entry, LiveInstance instance) {
-    /**
-     * The status is the operator's override if there is one, else DOWN if the entry is UP but its health check fails.
-     *
-     * @param health the verdict of the health check; null if there is none
-     */
+    /** @param health the verdict of the health check; null if there is none */
     static ShownEntry of(PersistentEntry entry, @Nullable InstanceStatus health, ActionType action) {
-        InstanceStatus own = entry.encoded().status();
-        InstanceStatus checked = own == InstanceStatus.UP && health == InstanceStatus.DOWN ? InstanceStatus.DOWN : own;
+        EncodedInstance encoded = entry.encoded();
+        InstanceStatus override = entry.override();
+        if (needsCopy(encoded)) {
+            InstanceState state = StoredEntry.of(entry).state();
+            encoded = EncodedInstance.of(withVip(state.shown()));
+            override = state.status().override();
+        } else {
+            encoded = encoded.withStatus(
+                    StoredEntry.unmarked(encoded.status(), override).stated());
+        }
         return new ShownEntry(
                 entry,
                 new LiveInstance(
                         entry.key(),
                         InstanceKind.PERSISTENT,
-                        shownData(entry),
-                        Objects.requireNonNullElse(entry.override(), checked),
-                        Objects.requireNonNullElse(entry.override(), InstanceStatus.UNKNOWN),
+                        encoded,
+                        StatusRules.shown(encoded, override, health),
+                        Objects.requireNonNullElse(override, InstanceStatus.UNKNOWN),
                         Lease.permanent(entry.key(), entry.registeredAt(), entry.registeredAt()),
                         entry.updatedAt(),
                         action));
     }
 
-    /**
-     * Spring's {@code DiscoveryClient} finds instances only by vipAddress, so an entry without one gets its
-     * application's name. Only such entries are decoded.
-     */
-    private static EncodedInstance shownData(PersistentEntry entry) {
-        EncodedInstance encoded = entry.encoded();
-        return lacksVip(encoded)
-                ? EncodedInstance.of(entry.instance()
-                        .withVips(new Vips(Namespace.shown(entry.key().app()), encoded.secureVips())))
-                : encoded;
+    /** The instance with the statement that it has registered. */
+    LiveInstance registered() {
+        return instance.withEncoded(
+                EncodedInstance.of(StoredEntry.of(entry).state().registered()));
     }
 
-    static boolean lacksVip(EncodedInstance encoded) {
-        String vips = encoded.vips();
+    /** Whether callers get another statement than the stored one. Only such entries are decoded. */
+    static boolean needsCopy(EncodedInstance stored) {
+        return isBlank(stored.vips()) || StoredEntry.hasMarks(stored);
+    }
+
+    /** Spring's {@code DiscoveryClient} finds instances only by vipAddress, so an entry without one gets its application's name. */
+    private static Instance withVip(Instance instance) {
+        Vips vips = instance.vips();
+        return isBlank(vips.plain())
+                ? instance.withVips(new Vips(Namespace.shown(instance.app()), vips.secure()))
+                : instance;
+    }
+
+    private static boolean isBlank(@Nullable String vips) {
         return vips == null || vips.isBlank();
     }
 }

@@ -27,7 +27,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
@@ -86,11 +86,11 @@ public final class ListFile {
     }
 
     /**
-     * Passes on each instance of the list. It passes on none if the file is damaged or too old, or has another address.
+     * Passes on each instance of the list, with the time for which the node was down. It passes on none if the file is damaged or too old, or has another address.
      *
      * @throws UnusableListException in these cases
      */
-    void read(Address address, Consumer<SavedInstance> action) throws IOException {
+    void read(Address address, BiConsumer<SavedInstance, Duration> action) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             if (file.size() == 0) {
                 throw new UnusableListException("it is damaged, or the last run could not write it");
@@ -98,6 +98,7 @@ public final class ListFile {
             Header header = Header.read(Channels.newInputStream(file));
             requireIntact(file, header);
             requireCurrent(header, address);
+            Duration downtime = Duration.ofMillis(Math.max(0, wall.millis() - header.aliveAtMillis()));
             Map<InstanceKey, Integer> lastEntries = new HashMap<>();
             forEachEntry(file, header, (entry, number) -> {
                 if (entry.saved() == null) {
@@ -108,7 +109,7 @@ public final class ListFile {
             });
             forEachEntry(file, header, (entry, number) -> {
                 if (lastEntries.remove(entry.key(), number)) {
-                    action.accept(Objects.requireNonNull(entry.saved()));
+                    action.accept(Objects.requireNonNull(entry.saved()), downtime);
                 }
             });
         }

@@ -74,10 +74,17 @@ final class ListFormat {
         }
     }
 
-    /** @param saved null for a removal */
+    /**
+     * The removed pieces of an instance precede it as removals of their keys, which earlier releases pass over.
+     *
+     * @param saved null for a removal
+     */
     record Entry(InstanceKey key, @Nullable SavedInstance saved) {
         /** Writes the end of a long lease as a time, so that it stays right while the node runs on. */
         void write(DataOutputStream out, long nowMillis) throws IOException {
+            for (InstanceKey piece : saved == null ? List.<InstanceKey>of() : saved.removedPieces()) {
+                new Entry(piece, null).write(out, nowMillis);
+            }
             out.writeUTF(key.app());
             out.writeUTF(key.id());
             out.writeBoolean(saved != null);
@@ -100,8 +107,13 @@ final class ListFormat {
         /** Reads an entry whose checksum was verified. The time after {@code aliveAtMillis} uses up no lease. */
         static Entry read(DataInputStream in, long aliveAtMillis) throws IOException {
             InstanceKey key = InstanceKey.sharing(in.readUTF(), in.readUTF());
-            if (!in.readBoolean()) {
-                return new Entry(key, null);
+            List<InstanceKey> removedPieces = new ArrayList<>();
+            while (!in.readBoolean()) {
+                if (Piece.of(key) == null) {
+                    return new Entry(key, null);
+                }
+                removedPieces.add(key);
+                key = InstanceKey.sharing(in.readUTF(), in.readUTF());
             }
             EncodedInstance encoded = readStatement(in);
             String override = in.readUTF();
@@ -123,7 +135,8 @@ final class ListFormat {
                             registeredAt,
                             serviceUpAt,
                             end == NO_END ? null : Duration.ofMillis(Math.max(0, end - aliveAtMillis)),
-                            values));
+                            values,
+                            removedPieces));
         }
     }
 

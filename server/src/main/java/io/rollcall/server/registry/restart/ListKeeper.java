@@ -83,14 +83,14 @@ public final class ListKeeper {
         AtomicInteger leftOut = new AtomicInteger();
         try {
             file.requireWritable();
-            file.read(address, saved -> {
+            file.read(address, (saved, downtime) -> {
                 InstanceKey key = saved.key();
                 if (!isMissing.test(Namespace.of(key))) {
                     return;
                 }
                 if (list.hasRecord(key)
                         || Footprint.of(key, saved.encoded()) <= core.budget().roomForPeers()) {
-                    list.restore(saved, least);
+                    list.restore(saved, least, downtime);
                 } else {
                     leftOut.incrementAndGet();
                 }
@@ -121,6 +121,18 @@ public final class ListKeeper {
             return false;
         }
         return leftOut.get() == 0;
+    }
+
+    /** Corrects a peer's copy by the file: the peer may have started from an older list, without the latest removals. */
+    public synchronized void correct() {
+        try {
+            file.read(address, (saved, downtime) -> list.correct(saved));
+        } catch (IOException unusable) {
+            log.debug(
+                    "this node keeps its peer's copy as it is, because it cannot use {}: {}",
+                    file.path(),
+                    unusable.toString());
+        }
     }
 
     /** Replaces the file by the present list, and follows its changes from now on. */

@@ -37,15 +37,22 @@ public final class Endpoint {
     private final InstanceKey key;
     private final Destination destination;
     private final InstanceStatus status;
+    private final boolean isDrained;
     private final Map<String, String> kept;
     private final boolean ephemeral;
     /** Where the whole metadata is; null if {@link #kept} has all of it. */
     private final @Nullable EncodedInstance statement;
 
-    private Endpoint(Instance from, InstanceStatus status, boolean ephemeral, @Nullable EncodedInstance statement) {
+    private Endpoint(
+            Instance from,
+            InstanceStatus status,
+            boolean isDrained,
+            boolean ephemeral,
+            @Nullable EncodedInstance statement) {
         this.key = from.key();
         this.destination = Destination.of(from);
         this.status = status;
+        this.isDrained = isDrained;
         this.kept = statement == null ? from.metadata() : routing(from.metadata());
         this.ephemeral = ephemeral;
         this.statement = statement;
@@ -54,12 +61,17 @@ public final class Endpoint {
     public static Endpoint of(LiveInstance shown) {
         Instance instance = shown.encoded().instance();
         boolean isLarge = bytes(instance.metadata()) > MAX_KEPT_BYTES;
-        return new Endpoint(instance, shown.status(), !shown.kind().isPersistent(), isLarge ? shown.encoded() : null);
+        return new Endpoint(
+                instance,
+                shown.status(),
+                shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE,
+                !shown.kind().isPersistent(),
+                isLarge ? shown.encoded() : null);
     }
 
     /** An instance that is not in the registry. */
     public static Endpoint of(Instance instance, InstanceStatus status, boolean ephemeral) {
-        return new Endpoint(instance, status, ephemeral, null);
+        return new Endpoint(instance, status, false, ephemeral, null);
     }
 
     private static Map<String, String> routing(Map<String, String> metadata) {
@@ -110,6 +122,11 @@ public final class Endpoint {
     /** The effective status, including overrides and health checks. */
     public InstanceStatus status() {
         return status;
+    }
+
+    /** Also true for a drained instance that reports DOWN. */
+    public boolean isOutOfService() {
+        return isDrained || status == InstanceStatus.OUT_OF_SERVICE;
     }
 
     public boolean ephemeral() {

@@ -95,26 +95,30 @@ class NacosOpenApiTest {
         }
 
         InstanceStatus out = InstanceStatus.OUT_OF_SERVICE;
-        // A drain leaves an instance DOWN that reports it. A persistent entry is disabled itself.
-        InstanceStatus disabled = ephemeral ? InstanceStatus.DOWN : out;
+        // A drain leaves an instance DOWN that reports it.
         assertThat(seen)
-                .containsExactly(out, out, disabled, InstanceStatus.DOWN, InstanceStatus.UP, out, InstanceStatus.UP);
+                .containsExactly(
+                        out, out, InstanceStatus.DOWN, InstanceStatus.DOWN, InstanceStatus.UP, out, InstanceStatus.UP);
         JsonNode host = instance("GET", service, "").json();
         assertThat(host.path("metadata")).hasToString("{\"a\":\"b\"}");
         assertThat(host.path("ephemeral").asBoolean()).isEqualTo(ephemeral);
     }
 
-    @Test
-    void parallel_updates_all_count() {
-        instance("POST", "parallel", "").expect(200);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void parallel_updates_all_count(boolean ephemeral) {
+        String service = "parallel-" + ephemeral;
+        instance("POST", service, "&ephemeral=" + ephemeral).expect(200);
 
         IntStream.range(0, 8)
                 .mapToObj(i -> NODE.sendInBackground(
-                        "PUT", "/ns/instance?serviceName=parallel&ip=10.0.0.1&port=1&metadata=k" + i + "%3D1", ""))
+                        "PUT",
+                        "/ns/instance?serviceName=" + service + "&ip=10.0.0.1&port=1&metadata=k" + i + "%3D1",
+                        ""))
                 .toList()
                 .forEach(answer -> answer.join().expect(200));
 
-        assertThat(instance("GET", "parallel", "").json().path("metadata")).hasSize(8);
+        assertThat(instance("GET", service, "").json().path("metadata")).hasSize(8);
     }
 
     @Test

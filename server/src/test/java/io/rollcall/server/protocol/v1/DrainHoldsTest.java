@@ -56,13 +56,13 @@ class DrainHoldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {EUREKA + "?value=OUT_OF_SERVICE", NATIVE + "/override?status=UP"})
-    void the_end_of_an_override_that_replaced_the_report_makes_the_instance_register_again(String request) {
+    void the_end_of_an_override_that_replaced_the_report_restores_the_report(String request) {
         report(InstanceStatus.DOWN);
         node.pass(Duration.ofSeconds(1));
         node.put(request);
         node.delete(NATIVE + "/override").expect(204);
 
-        assertThat(status()).isEqualTo("UNKNOWN");
+        assertThat(status()).isEqualTo("DOWN");
     }
 
     @Test

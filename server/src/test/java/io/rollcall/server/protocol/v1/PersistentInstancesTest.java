@@ -352,8 +352,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
         node.verdict(DB, InstanceStatus.UP);
         assertThat(status()).isEqualTo(InstanceStatus.UP);
-        register(db().withStatus(InstanceStatus.OUT_OF_SERVICE), "?ephemeral=false");
-        assertThat(status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
+        register(db().withStatus(InstanceStatus.STARTING), "?ephemeral=false");
+        assertThat(status()).isEqualTo(InstanceStatus.STARTING);
     }
 
     @Test

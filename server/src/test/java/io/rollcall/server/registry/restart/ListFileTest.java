@@ -49,7 +49,8 @@ class ListFileTest {
             12,
             13,
             Duration.ofMinutes(50),
-            List.of(new OperatorValue("größe", "2", "anna", 14, true)));
+            List.of(new OperatorValue("größe", "2", "anna", 14, true)),
+            List.of());
 
     private ListFile file() {
         return new ListFile(Config.of(Map.of("data-dir", folder.toString())), () -> now);
@@ -62,12 +63,12 @@ class ListFileTest {
 
     private List<SavedInstance> read() throws IOException {
         List<SavedInstance> all = new ArrayList<>();
-        file().read(ADDRESS, all::add);
+        file().read(ADDRESS, (instance, downtime) -> all.add(instance));
         return all;
     }
 
     private void assertUnusable(ListFile.Address address, String why) {
-        assertThatThrownBy(() -> file().read(address, instance -> {
+        assertThatThrownBy(() -> file().read(address, (instance, downtime) -> {
                     throw new AssertionError("got " + instance);
                 }))
                 .isInstanceOf(UnusableListException.class)

@@ -18,7 +18,8 @@ public final class SavedLists {
         Config config = Config.of(Map.of("data-dir", dataDirectory.toString(), "name", name));
         List<SavedInstance> all = new ArrayList<>();
         try {
-            new ListFile(config, InstantSource.system()).read(new ListFile.Address(port, false), all::add);
+            new ListFile(config, InstantSource.system())
+                    .read(new ListFile.Address(port, false), (instance, downtime) -> all.add(instance));
             return all;
         } catch (IOException notYet) {
             return List.of();

@@ -11,6 +11,7 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaItem;
 import io.rollcall.replication.eureka.EurekaReply;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.format.JsonBytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -86,6 +87,10 @@ final class BatchJson {
             throw new MalformedDocumentException("a result has no statusCode");
         }
         return new EurekaReply.Result(
-                status, theirs.stream().filter(RegistryDownload::isUsable).findFirst());
+                status,
+                theirs.stream()
+                        .filter(RegistryDownload::isUsable)
+                        .map(ReservedMetadata::withoutMarks)
+                        .findFirst());
     }
 }

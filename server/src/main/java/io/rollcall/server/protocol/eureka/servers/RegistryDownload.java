@@ -11,6 +11,7 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.replication.eureka.EurekaTransport.RegistryCopy;
 import io.rollcall.server.platform.http.outgoing.PeerHttpClient;
 import io.rollcall.server.platform.http.outgoing.Received;
+import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.compose.Origin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,6 +101,7 @@ record RegistryDownload(PeerHttpClient client, Executor reading, Duration headWi
                     .flatMap(application -> application.instances().stream())
                     .filter(RegistryDownload::isUsable)
                     .filter(listed -> !Origin.isMarked(listed.instance()))
+                    .map(ReservedMetadata::withoutMarks)
                     .toList();
             return new RegistryCopy(instances, "", body.count());
         } catch (MalformedDocumentException | IOException broken) {

@@ -182,6 +182,7 @@ public record InstanceResource(NamingCalls calls, Naming naming, InstanceUpdates
         return calls.answer(request, body, call -> {
             Fields fields = call.fields();
             fields.require("metadata");
+            naming.requireRightToChange(call.caller(), call.service());
             List<NacosInstance> named = BatchSelection.read(fields);
             return updates.updateAll(
                     call.service(),

@@ -13,14 +13,15 @@ import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
-import io.rollcall.server.platform.config.checks.CheckSpec;
-import io.rollcall.server.registry.ConsistencyRules;
+import io.rollcall.server.registry.ReservedMetadata;
 import io.rollcall.server.registry.ValueRules;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ public final class InstanceMapping {
     public static final String PROTOCOL = Destination.PROTOCOL;
 
     private static final String WEIGHT = Destination.NACOS_WEIGHT;
-    private static final String CLUSTER = "nacos.cluster";
+    private static final String CLUSTER = ReservedMetadata.NACOS_CLUSTER.key();
 
     /** Metadata that keeps a flag that the status OUT_OF_SERVICE hides. The value is {@code false}. */
     private static final String HEALTHY = Overlay.HEALTHY;
@@ -43,18 +44,6 @@ public final class InstanceMapping {
 
     private static final String BEAT_INTERVAL = "preserved.heart.beat.interval";
     private static final String BEAT_TIMEOUT = "preserved.heart.beat.timeout";
-
-    /** Metadata that carries fields or belongs to the registry. Nacos clients neither set nor see it. */
-    private static final Set<String> RESERVED = Set.of(
-            PROTOCOL,
-            WEIGHT,
-            Destination.OPERATOR_WEIGHT,
-            CLUSTER,
-            HEALTHY,
-            ENABLED,
-            "@class",
-            ConsistencyRules.MARK,
-            CheckSpec.REGISTERED_FROM);
 
     private InstanceMapping() {}
 
@@ -145,7 +134,7 @@ public final class InstanceMapping {
                     NacosInstance.isCluster(cluster) ? cluster : "",
                     destination.weight(),
                     isHealthy(from.status(), from.metadata()),
-                    from.status() != InstanceStatus.OUT_OF_SERVICE,
+                    !from.isOutOfService(),
                     from.ephemeral(),
                     metadata));
         } catch (InvalidInstanceException noAddress) {
@@ -203,17 +192,29 @@ public final class InstanceMapping {
                 .withLastDirtyTimestamp(stored.lastDirtyTimestamp());
     }
 
-    /** The weight and metadata of an update, as values of an operator. */
-    public static ValueEdit values(NacosUpdate update) {
+    /**
+     * The weight and metadata of an update, as values of an operator. Consoles send all metadata with each update. An entry
+     * that repeats the registered one becomes no value, because it would hide the next registration.
+     *
+     * @param present the values that the instance has
+     */
+    public static ValueEdit values(NacosUpdate update, NacosInstance stated, List<OperatorValue> present) {
+        Map<String, String> set = unreserved(update.added());
         Set<String> removed = new HashSet<>(update.removed());
-        removed.removeAll(RESERVED);
-        ValueEdit edit = ValueRules.metadata(unreserved(update.added()), removed, true);
+        removed.removeAll(ReservedMetadata.HIDDEN_FROM_NACOS);
+        stated.metadata().forEach((name, text) -> {
+            if (set.remove(name, text)
+                    && present.stream().anyMatch(value -> value.name().equals(name))) {
+                removed.add(name);
+            }
+        });
+        ValueEdit edit = ValueRules.metadata(set, removed, true);
         return update.weight() == null ? edit : ValueRules.withWeight(edit, update.weight());
     }
 
     private static Map<String, String> unreserved(Map<String, String> metadata) {
         Map<String, String> copy = new LinkedHashMap<>(metadata);
-        RESERVED.forEach(copy::remove);
+        ReservedMetadata.HIDDEN_FROM_NACOS.forEach(copy::remove);
         return copy;
     }
 }

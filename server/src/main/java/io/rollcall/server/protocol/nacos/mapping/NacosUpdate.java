@@ -37,6 +37,11 @@ public record NacosUpdate(
         return new NacosUpdate(null, null, null, added, removed);
     }
 
+    /** Whether it names more than the health. */
+    public boolean isOfOperator() {
+        return weight != null || enabled != null || !added.isEmpty() || !removed.isEmpty();
+    }
+
     NacosInstance applyTo(NacosInstance before) {
         Map<String, String> metadata = new LinkedHashMap<>(before.metadata());
         metadata.keySet().removeAll(removed);

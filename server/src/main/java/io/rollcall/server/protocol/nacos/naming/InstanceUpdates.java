@@ -8,8 +8,8 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.raft.entry.PersistentEntry;
-import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
@@ -21,6 +21,7 @@ import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
+import io.rollcall.server.registry.health.CheckState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +30,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes parts of registered instances. An instance keeps its mode, its lease and its version, and thereby its owner. An
- * update of an ephemeral instance becomes an override, unless a node of an earlier release would ignore that. An
- * update neither brings back a removed instance nor overwrites a newer registration. Thread-safe.
+ * update becomes an override and values, unless a node of an earlier release would ignore those. It neither brings back a
+ * removed instance nor overwrites a newer registration. Thread-safe.
  */
 public final class InstanceUpdates {
     private static final int ATTEMPTS = 3;
@@ -55,12 +58,11 @@ public final class InstanceUpdates {
     /** Changes the instance with the address and the cluster of {@code named}. */
     public CompletableFuture<Void> update(Service service, NacosInstance named, NacosUpdate update, Caller caller) {
         naming.requireRightToChange(caller, service);
-        return change(service, Naming.key(service, named), update, caller, ATTEMPTS)
-                .thenAccept(changed -> {
-                    if (changed.isEmpty()) {
-                        throw Naming.notFound(service, named);
-                    }
-                });
+        return change(service, Naming.key(service, named), update, caller).thenAccept(changed -> {
+            if (changed.isEmpty()) {
+                throw Naming.notFound(service, named);
+            }
+        });
     }
 
     /**
@@ -86,7 +88,7 @@ public final class InstanceUpdates {
         List<Updated> updated = new ArrayList<>();
         CompletableFuture<Void> batch = completedFuture(null);
         for (InstanceKey key : keys) {
-            batch = batch.thenCompose(done -> change(service, key, update, caller, ATTEMPTS))
+            batch = batch.thenCompose(done -> change(service, key, update, caller))
                     .thenAccept(changed -> changed.ifPresent(updated::add));
         }
         return batch.thenApply(done -> render.apply(updated)).whenComplete((answer, failure) -> grant.close());
@@ -100,86 +102,129 @@ public final class InstanceUpdates {
                         .filter(stated -> !stated.healthy())
                         .isPresent();
         return isUnhealthy
-                ? change(service, beating.key(), NacosUpdate.ofHealth(true), caller, ATTEMPTS)
+                ? amend(service, beating.key(), NacosUpdate.ofHealth(true), caller, ATTEMPTS)
                 : completedFuture(null);
     }
 
-    /** Synchronized, because two updates of an ephemeral instance have the same version, so no precondition orders them. */
-    private synchronized CompletableFuture<Optional<Updated>> change(
+    /** An instance whose id is that of Nacos, with what it has registered. */
+    private record Found(LiveInstance held, Instance instance, NacosInstance stated) {
+        Optional<Updated> after(Outcome outcome) {
+            return Naming.require(outcome) instanceof Outcome.NotFound
+                    ? Optional.empty()
+                    : Optional.of(new Updated(stated.ip(), stated.port(), stated.cluster(), stated.ephemeral()));
+        }
+    }
+
+    private @Nullable Found find(InstanceKey key) {
+        LiveInstance held = naming.registry().registered(key);
+        if (held == null) {
+            return null;
+        }
+        Instance instance = StatusState.unmarked(held.encoded().instance())
+                .withStatus(StatusState.markOf(held.encoded())
+                        .filter(report -> report != InstanceStatus.UNKNOWN)
+                        .orElse(held.encoded().status()));
+        return InstanceMapping.stated(instance, !held.kind().isPersistent())
+                .filter(stated -> stated.id().equals(key.id()))
+                .map(stated -> new Found(held, instance, stated))
+                .orElse(null);
+    }
+
+    private CompletableFuture<Optional<Updated>> change(
+            Service service, InstanceKey key, NacosUpdate update, Caller caller) {
+        Found found = find(key);
+        if (found == null) {
+            return completedFuture(Optional.empty());
+        }
+        boolean isOnlyHealth = update.healthy() != null && !update.isOfOperator();
+        if (isOnlyHealth
+                || (found.stated.ephemeral()
+                        && naming.registry().obstacleToValues().isPresent())) {
+            requireNoOverrideAgainst(update, found.held);
+            return amend(service, key, update, caller, ATTEMPTS);
+        }
+        // The override UP would hide a failed check, so a checked entry is enabled in its registration.
+        boolean enablesReport = Boolean.TRUE.equals(update.enabled()) && !found.stated.enabled() && isChecked(key);
+        ValueEdit edit =
+                InstanceMapping.values(update, found.stated, naming.registry().values(key));
+        var result =
+                naming.apply(new Change.SetValues(key, edit), caller).settled().thenApply(found::after);
+        // A drain comes before a change of health, and its end comes after, so that the instance is never UP in
+        // between.
+        if (Boolean.FALSE.equals(update.enabled())) {
+            result = then(result, () -> override(key, InstanceStatus.OUT_OF_SERVICE, caller)
+                    .thenApply(found::after));
+        }
+        if (enablesReport || Objects.equals(update.healthy(), !found.stated.healthy())) {
+            NacosUpdate report =
+                    new NacosUpdate(null, update.healthy(), enablesReport ? true : null, Map.of(), Set.of());
+            result = then(result, () -> amend(service, key, report, caller, ATTEMPTS));
+        }
+        return Boolean.TRUE.equals(update.enabled())
+                ? then(result, () -> enable(key, found.stated.enabled() || enablesReport, caller)
+                        .thenApply(found::after))
+                : result;
+    }
+
+    private static CompletableFuture<Optional<Updated>> then(
+            CompletableFuture<Optional<Updated>> before, Supplier<CompletableFuture<Optional<Updated>>> next) {
+        return before.thenCompose(updated -> updated.isEmpty() ? before : next.get());
+    }
+
+    private boolean isChecked(InstanceKey key) {
+        return naming.registry()
+                .check(key)
+                .filter(check -> check.standing() != CheckState.Standing.UNCHECKED)
+                .isPresent();
+    }
+
+    /** Ends a drain, and sets UP only over a registration that is disabled. */
+    private CompletableFuture<Outcome> enable(InstanceKey key, boolean isRegisteredEnabled, Caller caller) {
+        if (!isRegisteredEnabled) {
+            return override(key, InstanceStatus.UP, caller);
+        }
+        LiveInstance held = naming.registry().own(key);
+        // A needless request would renew the lease of a dead instance.
+        return held != null && held.kind().expires() && held.overriddenStatus() == InstanceStatus.UNKNOWN
+                ? completedFuture(new Outcome.Done())
+                : naming.apply(new Change.ClearOverride(key, null, Precondition.NONE), caller)
+                        .settled();
+    }
+
+    private CompletableFuture<Outcome> override(InstanceKey key, InstanceStatus status, Caller caller) {
+        Change linger = new Change.SetValues(key, new ValueEdit(Map.of(), Set.of(), true).withLingeringStatus());
+        return naming.apply(new Change.SetOverride(key, status, null, Precondition.NONE), caller)
+                .settled()
+                .thenCompose(set -> (set.isSuccess() ? naming.registry().apply(linger, caller) : set).settled());
+    }
+
+    /**
+     * Changes the registration itself. Synchronized, because two updates of an ephemeral instance have the same version, so
+     * no precondition orders them.
+     */
+    private synchronized CompletableFuture<Optional<Updated>> amend(
             Service service, InstanceKey key, NacosUpdate update, Caller caller, int attempts) {
         // The entry is read first, so that its version is never newer than the instance.
         PersistentEntry entry = naming.registry().entry(key);
-        LiveInstance held = naming.registry().registered(key);
-        if (held == null) {
+        Found found = find(key);
+        if (found == null) {
             return completedFuture(Optional.empty());
         }
-        Instance instance = held.encoded().instance();
-        NacosInstance before = InstanceMapping.stated(instance, entry == null)
-                .filter(stated -> stated.id().equals(key.id()))
-                .orElse(null);
-        if (before == null) {
-            return completedFuture(Optional.empty());
-        }
-        boolean isOnlyHealth = update.healthy() != null && update.equals(NacosUpdate.ofHealth(update.healthy()));
-        if (entry == null
-                && !isOnlyHealth
-                && naming.registry().obstacleToValues().isEmpty()) {
-            return override(service, held, before, update, caller);
-        }
-        requireNoOverrideAgainst(update, held);
-        Change.Register change = new Change.Register(
-                new RegisteredInstance(
-                        InstanceMapping.updated(service.name(), instance, before, update), Registration.NONE),
-                entry == null ? Mode.EPHEMERAL : Mode.PERSISTENT,
-                entry == null ? unchanged(held) : Precondition.version(entry.version()));
-        return naming.apply(change.settingStatus(), caller).settled().thenCompose(outcome -> {
-            if (outcome instanceof Outcome.Refused refused
-                    && refused.reason() == Outcome.Reason.PRECONDITION_FAILED
-                    && attempts > 1) {
-                return change(service, key, update, caller, attempts - 1);
-            }
-            return completedFuture(
-                    Naming.require(outcome) instanceof Outcome.NotFound
-                            ? Optional.empty()
-                            : Optional.of(
-                                    new Updated(before.ip(), before.port(), before.cluster(), before.ephemeral())));
-        });
-    }
-
-    /** Lays the update over the registration of an ephemeral instance. Only the health is the instance's own. */
-    private CompletableFuture<Optional<Updated>> override(
-            Service service, LiveInstance held, NacosInstance stated, NacosUpdate update, Caller caller) {
-        InstanceKey key = held.key();
-        ValueEdit edit = InstanceMapping.values(update);
-        if (naming.applyNow(new Change.SetValues(key, edit), caller) instanceof Outcome.NotFound) {
-            return completedFuture(Optional.empty());
-        }
-        if (update.enabled() != null) {
-            enable(held, stated.enabled(), update.enabled(), caller);
-        }
-        return update.healthy() == null || update.healthy() == stated.healthy()
-                ? completedFuture(Optional.of(new Updated(stated.ip(), stated.port(), stated.cluster(), true)))
-                : change(service, key, NacosUpdate.ofHealth(update.healthy()), caller, ATTEMPTS);
-    }
-
-    /** To disable is a drain. To enable ends it, and sets UP only over a registration that is disabled. */
-    private void enable(LiveInstance held, boolean isRegisteredEnabled, boolean enabled, Caller caller) {
-        InstanceKey key = held.key();
-        if (!enabled || !isRegisteredEnabled) {
-            InstanceStatus status = enabled ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
-            naming.applyNow(new Change.SetOverride(key, status, Mode.EPHEMERAL, Precondition.NONE), caller);
-            ValueEdit lingering = new ValueEdit(Map.of(), Set.of(), true).withLingeringStatus();
-            Naming.require(naming.registry().apply(new Change.SetValues(key, lingering), caller));
-        } else if (held.overriddenStatus() != InstanceStatus.UNKNOWN) {
-            naming.applyNow(new Change.ClearOverride(key, Mode.EPHEMERAL, Precondition.NONE), caller);
-        }
-    }
-
-    /** A remembered instance has no record to compare with. */
-    private static Precondition unchanged(LiveInstance held) {
-        return held.kind() == InstanceKind.REMEMBERED
-                ? Precondition.NONE
-                : new Precondition.Registered(held.encoded().lastDirtyTimestamp());
+        Instance updated = InstanceMapping.updated(service.name(), found.instance, found.stated, update);
+        Change change = entry != null
+                ? new Change.Amend(updated, Precondition.version(entry.version()))
+                : new Change.Register(
+                                new RegisteredInstance(updated, Registration.NONE),
+                                Mode.EPHEMERAL,
+                                new Precondition.Registered(found.instance.lastDirtyTimestamp()))
+                        .settingStatus();
+        return naming.apply(change, caller)
+                .settled()
+                .thenCompose(outcome -> outcome instanceof Outcome.Refused refused
+                                && refused.reason() == Outcome.Reason.PRECONDITION_FAILED
+                                && attempts > 1
+                        ? amend(service, key, update, caller, attempts - 1)
+                        : completedFuture(found.after(outcome)));
     }
 
     /** An override wins over the registration, so such an update would have no effect. */

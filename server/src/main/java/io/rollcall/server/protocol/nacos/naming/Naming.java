@@ -137,9 +137,10 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         return versioned;
     }
 
-    /** Whether no other registration has replaced this one, as far as this node knows. */
+    /** Whether nothing has replaced or changed this registration, as far as this node knows. */
     public boolean isLatest(Instance versioned) {
-        return version(registry.registered(versioned.key())) == versioned.lastDirtyTimestamp();
+        LiveInstance held = registry.registered(versioned.key());
+        return held != null && held.encoded().instance().equals(versioned);
     }
 
     /** The version of an ephemeral instance; 0 if this node lists none, and empty if the id is persistent. */
@@ -194,11 +195,6 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
                             sender, request, settled instanceof Outcome.Refused refused ? refused.why() : "done"));
         }
         return outcome;
-    }
-
-    /** For a change of an ephemeral instance, which never waits. */
-    Outcome applyNow(Change change, Caller caller) {
-        return require(apply(change, caller));
     }
 
     private static String describe(Change change) {

@@ -1,8 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.raft.entry.PersistentEntry;
@@ -11,17 +9,16 @@ import io.rollcall.server.protocol.v1.document.RestoreDocument.Left;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
-import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.persistent.StoredEntry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Writes entries of a backup to the log. Restoring an entry again changes nothing. An entry that has changed since the
@@ -74,38 +71,21 @@ public record EntryRestorer(Registry registry, Caller caller) {
     }
 
     private CompletableFuture<Outcome> restore(BackupEntry entry) {
-        Instance instance = ConsistencyRules.restored(entry.instance());
-        InstanceStatus override = entry.override();
+        StoredEntry saved = new StoredEntry(ConsistencyRules.restored(entry.instance()), entry.override());
         PersistentEntry now = registry.entry(entry.key());
-        if (now != null && now.override() == override && isStored(instance, now)) {
-            // A request that is repeated after a time-out sends only the rest to the log.
+        long replaced = entry.version();
+        // A request that is repeated after a time-out sends only the rest to the log.
+        if (now != null && isStored(saved, now)) {
             return CompletableFuture.completedFuture(new Outcome.Committed(now.version(), 0));
+        } else if (now != null && saved.stepsFrom(null).stream().anyMatch(step -> isStored(step, now))) {
+            replaced = now.version();
         }
-        // The override needs a command of its own. Until it is committed, no caller may take the instance for UP.
-        Instance first = override == null ? instance : instance.withStatus(override);
-        long replaced = override != null && now != null && isStored(first, now) ? now.version() : entry.version();
-        CompletableFuture<Outcome> result = apply(new Change.Restore(first, Precondition.version(replaced)));
-        InstanceKey key = entry.key();
-        if (override != null) {
-            result = then(result, unchanged -> new Change.SetOverride(key, override, Mode.PERSISTENT, unchanged));
-        } else if (entry.version() > 0) {
-            result = then(result, unchanged -> new Change.ClearOverride(key, Mode.PERSISTENT, unchanged));
-        }
-        return first.equals(instance) ? result : then(result, unchanged -> new Change.Restore(instance, unchanged));
+        return registry.apply(
+                        new Change.Restore(saved.instance(), saved.override(), Precondition.version(replaced)), caller)
+                .settled();
     }
 
-    private CompletableFuture<Outcome> apply(Change change) {
-        return registry.apply(change, caller).settled();
-    }
-
-    /** Applies the next change to the version that the one before has committed. */
-    private CompletableFuture<Outcome> then(CompletableFuture<Outcome> before, Function<Precondition, Change> next) {
-        return before.thenCompose(result -> result instanceof Outcome.Committed committed
-                ? apply(next.apply(Precondition.version(committed.version())))
-                : CompletableFuture.completedFuture(result));
-    }
-
-    private static boolean isStored(Instance instance, PersistentEntry entry) {
-        return entry.encoded().equals(EncodedInstance.of(instance));
+    private static boolean isStored(StoredEntry form, PersistentEntry entry) {
+        return entry.override() == form.override() && entry.encoded().equals(EncodedInstance.of(form.instance()));
     }
 }

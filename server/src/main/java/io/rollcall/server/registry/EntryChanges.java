@@ -1,0 +1,98 @@
+package io.rollcall.server.registry;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.WritableText;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.replication.replica.status.StatusRules;
+import io.rollcall.replication.replica.status.StatusState;
+import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.replication.replica.values.OperatorValue;
+import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.persistent.EntryProposals;
+import io.rollcall.server.registry.persistent.StoredEntry;
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Computes what a change makes of a persistent entry, by the rules that ephemeral instances follow too. Thread-safe. */
+record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory history) {
+
+    /** Returns null if there is no entry before, and the change needs one. */
+    @Nullable
+    StoredEntry apply(Change change, @Nullable StoredEntry before, Caller caller) {
+        if (change instanceof Change.Restore restore) {
+            return new StoredEntry(ConsistencyRules.restored(restore.instance()), restore.override());
+        }
+        if (before != null) {
+            return StoredEntry.of(changed(change, before.state(), caller));
+        }
+        return change instanceof Change.Register register
+                        && !change.precondition().equals(Precondition.PRESENT)
+                ? StoredEntry.of(registered(
+                        register, InstanceState.of(register.incoming().instance()), caller))
+                : null;
+    }
+
+    private InstanceState changed(Change change, InstanceState state, Caller caller) {
+        StatusState status = state.status();
+        if (change instanceof Change.Register register) {
+            return registered(register, state, caller);
+        } else if (change instanceof Change.Amend amend) {
+            String registrar = state.registered().metadata().get(ReservedMetadata.REGISTRAR.key());
+            return state.with(ConsistencyRules.persistent(amend.instance(), registrar))
+                    .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
+        } else if (change instanceof Change.SetOverride set) {
+            return state.with(status.overridden(set.status()))
+                    .with(state.values().stream().filter(OperatorValue::isShown).toList());
+        } else if (change instanceof Change.ClearOverride) {
+            return state.with(status.cleared());
+        } else if (change instanceof Change.SetStatus set) {
+            // DOWN must outlast a failed check, and UP must replace it.
+            InstanceStatus health = set.status() == InstanceStatus.UP ? replica.noted(set.key()) : null;
+            InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
+            return state.with(status.overriddenAsAtEureka(set.status(), shown));
+        } else if (change instanceof Change.ClearStatus clear) {
+            return state.with(status.clearedAsAtEureka(clear.status(), false));
+        } else if (change instanceof Change.SetValues set) {
+            return edited(set.edit(), state);
+        } else if (change instanceof Change.PutMetadata put) {
+            return state.with(withMetadata(put.pairs(), state.registered()));
+        }
+        throw new IllegalArgumentException("not a change of a persistent entry: " + change);
+    }
+
+    private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
+        Instance incoming = register.incoming().instance();
+        InstanceStatus claimed = register.incoming().registration().overriddenStatus();
+        StatusState status = state.status().registered(incoming.status(), claimed, register.setsStatus());
+        if (status.reported() != incoming.status()) {
+            history.statusIgnored(register.key(), caller.author());
+        }
+        InetAddress registrar = caller.address();
+        return state.with(ConsistencyRules.persistent(incoming, registrar == null ? null : registrar.getHostAddress()))
+                .with(status);
+    }
+
+    /** Removing a name without a value removes the registered metadata, because many entries have no client to do so. */
+    private InstanceState edited(ValueEdit edit, InstanceState state) {
+        Set<String> unregistered = new HashSet<>(edit.removed());
+        state.values().forEach(value -> unregistered.remove(value.name()));
+        return state.with(Marks.without(state.registered(), unregistered))
+                .with(edit.applyTo(state.values(), "", history.now()));
+    }
+
+    private Instance withMetadata(Map<String, String> pairs, Instance registered) {
+        CheckSpec.requireNone(pairs);
+        Instance merged = registered.withMoreMetadata(pairs);
+        WritableText.requirePairs("metadata", merged.metadata());
+        proposals.admitGrown(registered, merged);
+        return merged;
+    }
+}
