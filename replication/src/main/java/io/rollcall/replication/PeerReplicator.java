@@ -87,15 +87,16 @@ public final class PeerReplicator {
         this.antiEntropy = new AntiEntropy(replica, links, loop);
         this.requests = new PeerRequestHandler(replica, links, synchronizer, loop, settings.partBytes(), delivery);
         RenewalForwarder renewals = new RenewalForwarder(this, links, loop, settings.forwardTimeout());
-        replica.onOutgoing(
-                write -> {
-                    // Without peers nothing is queued: a peer that joins later copies all records.
-                    if (configured) {
-                        writes.offer(write);
-                    }
-                },
-                renewals::offer,
-                (home, claims) -> loop.execute(() -> claim(home, claims)));
+        replica.peering()
+                .onOutgoing(
+                        write -> {
+                            // Without peers nothing is queued: a peer that joins later copies all records.
+                            if (configured) {
+                                writes.offer(write);
+                            }
+                        },
+                        renewals::offer,
+                        (home, claims) -> loop.execute(() -> claim(home, claims)));
     }
 
     /** Acts on the home's answer to a forwarded renewal; null if there is none. */
@@ -105,29 +106,29 @@ public final class PeerReplicator {
         } else if (answer instanceof Result.NotFound) {
             // 404: the peer lacks the instance, or has an older one. It gets the full registration.
             replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
-            replica.takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
+            replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
         } else if (answer instanceof Result.Conflict conflict) {
             // 409: the peer has a newer copy, which replaces the one here.
             replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            replica.takeOverNewer(key, conflict.held());
+            replica.peering().takeOverNewer(key, conflict.held());
         } else {
-            replica.takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
+            replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
         }
     }
 
     private void claim(NodeId home, PeerRequest.Claims claims) {
         PeerLink link = links.answering(home);
         if (link == null) {
-            replica.claimsAnswered(home, claims, null);
+            replica.peering().claimsAnswered(home, claims, null);
         } else {
-            links.send(link, claims, answer -> replica.claimsAnswered(home, claims, answer));
+            links.send(link, claims, answer -> replica.peering().claimsAnswered(home, claims, answer));
         }
     }
 
     /** Starts the first sync and the regular rounds. Call {@link #peers} first if there are any peers. */
     public void start() {
         if (configured) {
-            replica.synced(false);
+            replica.peering().synced(false);
         }
         loop.execute(() -> {
             if (configured) {
@@ -165,7 +166,7 @@ public final class PeerReplicator {
         NamesakeProbe probe = namesake == null ? new NamesakeProbe(replica, links, loop) : namesake;
         if (probe.isGone()) {
             namesake = null;
-            replica.synced(false);
+            replica.peering().synced(false);
             synchronizer.begin();
         } else {
             namesake = probe;
@@ -269,7 +270,7 @@ public final class PeerReplicator {
 
     public ClusterView view() {
         String why = notReadyBecause();
-        List<KnownNode> nodes = replica.nodes().stream()
+        List<KnownNode> nodes = replica.peering().nodes().stream()
                 .sorted((a, b) -> Boolean.compare(b.id().equals(replica.self()), a.id().equals(replica.self())))
                 .toList();
         return new ClusterView(

@@ -61,7 +61,7 @@ final class PeerRequestHandler {
                 .<PeerAnswer>map(PeerAnswer.Declined::new)
                 .orElseGet(() -> answer(kind, from.sender(), from.message()));
         String name = from.sender().name();
-        long newest = replica.newestIncarnation(name);
+        long newest = replica.peering().newestIncarnation(name);
         return PeerCodec.encode(replica.self(), newest, answer);
     }
 
@@ -69,16 +69,20 @@ final class PeerRequestHandler {
         links.requested(sender);
         return switch (kind) {
             case BATCH -> receive(sender, (PeerRequest.Batch) request);
-            case PULL -> replica.callLocked(parts -> new PullSource(parts).part((PeerRequest.Pull) request, partBytes));
+            case PULL ->
+                replica.peering()
+                        .callLocked(parts -> new PullSource(parts).part((PeerRequest.Pull) request, partBytes));
             case DIGEST ->
-                replica.callLocked(parts -> {
+                replica.peering().callLocked(parts -> {
                     parts.state.agreeOnDigestKey(((PeerRequest.Digest) request).key());
                     return new Reconciler(parts).root();
                 });
-            case BUCKETS -> replica.callLocked(parts -> new Reconciler(parts).list((PeerRequest.Buckets) request));
-            case REPAIR -> replica.callLocked(parts -> new Reconciler(parts).repair((PeerRequest.Repair) request));
-            case FORWARD -> replica.renewForwarded(sender, (PeerRequest.Forward) request);
-            case CLAIM -> replica.judgeClaims(sender, (PeerRequest.Claims) request);
+            case BUCKETS ->
+                replica.peering().callLocked(parts -> new Reconciler(parts).list((PeerRequest.Buckets) request));
+            case REPAIR ->
+                replica.peering().callLocked(parts -> new Reconciler(parts).repair((PeerRequest.Repair) request));
+            case FORWARD -> replica.peering().renewForwarded(sender, (PeerRequest.Forward) request);
+            case CLAIM -> replica.peering().judgeClaims(sender, (PeerRequest.Claims) request);
             case INQUIRY -> new PeerAnswer.Insight(inquiries.apply(((PeerRequest.Inquiry) request).question()));
             case TOLD -> delivery.apply((PeerRequest.DeliveryQuery) request);
         };
@@ -90,13 +94,13 @@ final class PeerRequestHandler {
                 links.summarized(sender, summary);
             }
         }
-        PeerStreams.Received received = replica.receive(sender, batch);
+        PeerStreams.Received received = replica.peering().receive(sender, batch);
         Vector missing = received.lacking();
         if (received.gap()) {
             loop.execute(() -> synchronizer.pullFrom(sender));
         } else if (!missing.reached().isEmpty()) {
             loop.after(ON_THEIR_WAY, () -> {
-                if (!replica.lacking(missing).reached().isEmpty()) {
+                if (!replica.peering().lacking(missing).reached().isEmpty()) {
                     synchronizer.pullFrom(sender);
                 }
             });

@@ -30,8 +30,8 @@ public final class AntiEntropy {
             return;
         }
         comparing = true;
-        DigestRound round = new DigestRound(replica.callLocked(Reconciler::new), link.equals(suspect));
-        step(link, round, replica.callLocked(parts -> round.open()));
+        DigestRound round = new DigestRound(replica.peering().callLocked(Reconciler::new), link.equals(suspect));
+        step(link, round, replica.peering().callLocked(parts -> round.open()));
     }
 
     private @Nullable PeerLink nextPeer() {
@@ -49,7 +49,8 @@ public final class AntiEntropy {
                 end(link, DigestRound.Step.Ended.UNANSWERED);
                 return;
             }
-            DigestRound.Step step = replica.callLocked(parts -> round.next(answer.sender(), answer.message()));
+            DigestRound.Step step =
+                    replica.peering().callLocked(parts -> round.next(answer.sender(), answer.message()));
             if (step instanceof DigestRound.Step.Ask ask) {
                 step(link, round, ask.request());
             } else if (step instanceof DigestRound.Step.Ended end) {

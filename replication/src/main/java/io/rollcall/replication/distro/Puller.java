@@ -61,13 +61,13 @@ final class Puller {
     /** Abandons the pull. The next one starts from the beginning. */
     void abandon() {
         running = null;
-        replica.abandonPull();
+        replica.peering().abandonPull();
     }
 
     /** One pull. It ignores answers that arrive after it was abandoned. */
     final class Pull {
         private final NodeId self = replica.self();
-        private final Vector seen = replica.vector();
+        private final Vector seen = replica.peering().vector();
         /** The incomplete ranges: one until the first part has arrived. */
         private final List<PullRange> ranges = new ArrayList<>(List.of(PullRange.all()));
 
@@ -116,7 +116,7 @@ final class Puller {
             if (!last && !failing) {
                 requestNext.run();
             }
-            replica.mergePulled(part, from, least, last);
+            replica.peering().mergePulled(part, from, least, last);
             // If another part was requested, its answer ends an outdated pull. Ending it here could start a second pull
             // beside it.
             if (last && isOutdated()) {

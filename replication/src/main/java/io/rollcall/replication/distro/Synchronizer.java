@@ -133,7 +133,7 @@ public final class Synchronizer {
     }
 
     private void end(String how) {
-        replica.synced(true);
+        replica.peering().synced(true);
         endedAt = loop.nanos();
         lastPullEndedAt = endedAt;
         log.info("the registry can be read here: {} instances, {}", replica.size(), how);

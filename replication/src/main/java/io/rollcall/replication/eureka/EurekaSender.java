@@ -203,7 +203,8 @@ final class EurekaSender {
         } else if (heartbeat && status == 409) {
             // Ignore an equal copy, which contains no newer change of the client, and a copy that cannot be parsed.
             boolean adopted = result.theirs()
-                    .filter(theirs -> theirs.key().equals(item.key()) && replica.adoptNewer(theirs))
+                    .filter(theirs ->
+                            theirs.key().equals(item.key()) && replica.peering().adoptNewer(theirs))
                     .isPresent();
             server.count(adopted ? "pulledBack" : "conflictsIgnored");
         } else if (loop.nanos() >= nextItemLog) {

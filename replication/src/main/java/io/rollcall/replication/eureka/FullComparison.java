@@ -108,7 +108,7 @@ final class FullComparison {
         }
         int to = Math.min(from + CHUNK, theirs.size());
         for (RegisteredInstance each : theirs.subList(from, to)) {
-            EurekaReconciliation.Result result = replica.compare(each);
+            EurekaReconciliation.Result result = replica.peering().compare(each);
             if (result == EurekaReconciliation.Result.LACKED_HERE && !tryRegister(each)) {
                 result = EurekaReconciliation.Result.AGREED;
             }

@@ -53,7 +53,8 @@ public final class NamesakeProbe {
             sentAt = now;
             // Only the last bucket, because the records in the answer are not used.
             Cursor last = new Cursor(Bucket.COUNT - 1, null);
-            links.send(links.random(peers), new PeerRequest.Pull(replica.vector(), false, last), this::answered);
+            links.send(
+                    links.random(peers), new PeerRequest.Pull(replica.peering().vector(), false, last), this::answered);
         }
     }
 

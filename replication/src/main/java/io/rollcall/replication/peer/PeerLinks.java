@@ -215,8 +215,8 @@ public final class PeerLinks {
         NodeId node = link.node();
         if (node != null && link.lost(loss)) {
             switch (loss) {
-                case SILENT -> replica.peerTimedOut(node);
-                case REFUSED -> replica.peerRefusedConnection(node);
+                case SILENT -> replica.peering().peerTimedOut(node);
+                case REFUSED -> replica.peering().peerRefusedConnection(node);
                 case UNCLEAR -> {}
             }
         }
@@ -243,7 +243,7 @@ public final class PeerLinks {
         }
         if (answer.newestOfReceiver() > replica.self().incarnation()) {
             NodeId namesake = new NodeId(replica.self().name(), answer.newestOfReceiver());
-            replica.namesakeReported(namesake);
+            replica.peering().namesakeReported(namesake);
         }
     }
 

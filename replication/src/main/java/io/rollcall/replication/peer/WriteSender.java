@@ -79,8 +79,8 @@ public final class WriteSender {
 
     /** Sends a new summary, which also renews the leases of this node's instances at the peers. */
     public void summarize() {
-        replica.countBeat();
-        OutboxItem.Summary summary = replica.summary();
+        replica.peering().countBeat();
+        OutboxItem.Summary summary = replica.peering().summary();
         // Filled after the summary was made, so that the outboxes contain all writes that it counts.
         fillLanes();
         NodeId self = replica.self();

@@ -69,7 +69,7 @@ public final class LastList {
 
     /** Returns what to keep of an instance; null if it is not listed. */
     public @Nullable SavedInstance saved(InstanceKey key) {
-        LiveInstance shown = replica.shown(key);
+        LiveInstance shown = replica.registered(key);
         if (shown == null) {
             return null;
         }

@@ -7,36 +7,24 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.DigestKey;
-import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
-import io.rollcall.replication.record.Vector;
-import io.rollcall.replication.replica.cluster.KnownNode;
-import io.rollcall.replication.replica.cluster.PeerStreams;
 import io.rollcall.replication.replica.request.ClientChange;
-import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.ChangeListener;
 import io.rollcall.replication.replica.state.GrowthLimits;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
-import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicaState;
-import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.state.Shortfall;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
-import io.rollcall.replication.wire.Cursor;
-import io.rollcall.replication.wire.FromPeer;
-import io.rollcall.replication.wire.OutboxItem;
-import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -44,16 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One node's copy of the ephemeral entries. It processes the requests of clients and the passing of time. The
- * {@code PeerReplicator} exchanges the messages with other nodes, and applies them through {@link #callLocked}.
+ * {@code PeerReplicator} exchanges the messages with other nodes, and applies them through {@link #peering}.
  *
  * <p>This class is the facade of the {@link ReplicaParts}, and guards them by one lock. The lock determines the order of
  * this node's writes, of the changes to its records, and of the calls to its listeners. Renewals at the instance's home,
@@ -66,6 +52,7 @@ public final class Replica {
     private final LeaseReport leaseReport;
     private final LockedReplica snapshot;
     private final LastList lastList;
+    private final Peering peering;
 
     /** Who causes the present changes. Guarded by the lock. */
     private Supplier<String> author = author(RequestOrigin.CLIENT);
@@ -98,6 +85,7 @@ public final class Replica {
         state = parts.state;
         leaseReport = new LeaseReport(state);
         snapshot = new LockedReplica(state, parts.coverage);
+        peering = new Peering(this, parts);
         lastList = new LastList(this, state, parts.remembered);
     }
 
@@ -135,7 +123,7 @@ public final class Replica {
         return onBehalfOf(author(origin), prepareRegistration(incoming, origin));
     }
 
-    private static Supplier<String> author(RequestOrigin origin) {
+    static Supplier<String> author(RequestOrigin origin) {
         return origin == RequestOrigin.EUREKA_PEER ? () -> "a Eureka server" : () -> "";
     }
 
@@ -258,7 +246,7 @@ public final class Replica {
 
     /** Returns all that a change of mode carries to the persistent store; null if the instance is not listed. */
     public synchronized @Nullable InstanceState stateOf(InstanceKey key) {
-        LiveInstance instance = shown(key);
+        LiveInstance instance = registered(key);
         return instance == null ? null : parts.modes.stateOf(instance);
     }
 
@@ -292,21 +280,6 @@ public final class Replica {
     /** Returns the note of a persistent key, or the override of any other key; null if there is none. Takes no lock. */
     public @Nullable InstanceStatus noted(InstanceKey key) {
         return state.table().overrideStatus(key);
-    }
-
-    // Instances of Eureka servers
-
-    /** Adopts a Eureka server's copy of an instance that is live here, if it is newer, and returns whether it was. */
-    public boolean adoptNewer(RegisteredInstance theirs) {
-        return onBehalfOf(author(RequestOrigin.EUREKA_PEER), () -> parts.eureka.adoptNewer(theirs, parts.admission));
-    }
-
-    /**
-     * Compares an instance from a Eureka server's answer with this replica. Such an answer may be half a minute old:
-     * only newer content counts. Persistent keys are ignored.
-     */
-    public synchronized EurekaReconciliation.Result compare(RegisteredInstance theirs) {
-        return parts.eureka.compare(theirs);
     }
 
     // Time
@@ -363,7 +336,7 @@ public final class Replica {
     }
 
     /** The same, or the instance that this node remembers from before its restart. Takes no lock. */
-    public @Nullable LiveInstance shown(InstanceKey key) {
+    public @Nullable LiveInstance registered(InstanceKey key) {
         // A registration lists its instance before it removes the remembered one.
         LiveInstance remembered = state.live().remembered(key);
         return remembered != null ? remembered : get(key);
@@ -371,7 +344,7 @@ public final class Replica {
 
     /** The same with the operator's values. Takes no lock. */
     public @Nullable LiveInstance own(InstanceKey key) {
-        LiveInstance stated = shown(key);
+        LiveInstance stated = registered(key);
         return stated == null ? null : parts.shown.of(stated);
     }
 
@@ -431,108 +404,10 @@ public final class Replica {
         return state.counters();
     }
 
-    /** Returns every known node as this one sees it, without former incarnations. */
-    public synchronized List<KnownNode> nodes() {
-        return parts.cluster.nodes(parts.preservation.homes());
-    }
-
     // State of this node in the cluster
 
-    /** Runs a step of the replication under the lock. Only for this module. */
-    public synchronized <T> T callLocked(Function<ReplicaParts, T> step) {
-        return step.apply(parts);
-    }
-
-    /** Lets a test take a step that no operation of this class offers. */
-    public synchronized void runLocked(Consumer<ReplicaParts> step) {
-        step.accept(parts);
-    }
-
-    /** Sets the receivers of what this node sends to its peers. They are called under the lock. */
-    public synchronized void onOutgoing(
-            Consumer<RecordWriter.OwnWrite> writes,
-            Consumer<InstanceRecord> renewals,
-            BiConsumer<NodeId, PeerRequest.Claims> claims) {
-        parts.writer.onWrite(writes);
-        parts.takeovers.onForward(renewals);
-        parts.claims.onClaims(claims);
-    }
-
-    /** Makes this node the home of an instance whose forwarded renewal failed. */
-    public synchronized void takeOver(InstanceKey key, ReplicationCounter why) {
-        parts.takeovers.takeOver(key, why);
-    }
-
-    /** Same as {@link #takeOver}, with the newer copy that the former home has sent. */
-    public synchronized void takeOverNewer(InstanceKey key, RegistryRecord newer) {
-        parts.merger.merge(newer);
-        parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
-    }
-
-    /** Applies the answer of a home to claims; null if it gave none. */
-    public synchronized void claimsAnswered(
-            NodeId home, PeerRequest.Claims claims, @Nullable FromPeer<PeerAnswer> answer) {
-        parts.claims.ended(home, claims, answer);
-    }
-
-    public synchronized void mergePulled(PeerAnswer.Part part, Cursor from, Vector start, boolean last) {
-        parts.streams.merge(part, from, start, last);
-    }
-
-    public synchronized PeerStreams.Received receive(NodeId sender, PeerRequest.Batch batch) {
-        return parts.streams.receive(sender, batch);
-    }
-
-    public synchronized PeerAnswer.Forwarded renewForwarded(NodeId sender, PeerRequest.Forward forward) {
-        return parts.takeovers.renew(sender, forward);
-    }
-
-    public synchronized PeerAnswer judgeClaims(NodeId claimant, PeerRequest.Claims claims) {
-        return parts.claims.judge(claimant, claims);
-    }
-
-    public synchronized long newestIncarnation(String node) {
-        return parts.cluster.newestIncarnation(node);
-    }
-
-    public synchronized void abandonPull() {
-        parts.streams.abandonPull();
-    }
-
-    public synchronized void peerTimedOut(NodeId peer) {
-        parts.silentHomes.unresponsive(peer);
-    }
-
-    public synchronized void peerRefusedConnection(NodeId peer) {
-        parts.silentHomes.refused(peer);
-    }
-
-    /** Records that a peer knows a later process with the name of this node. */
-    public synchronized void namesakeReported(NodeId namesake) {
-        parts.identity.namesakeReported(namesake, 0);
-    }
-
-    public synchronized void countBeat() {
-        parts.identity.countBeat();
-    }
-
-    /** The sequence number of this node's last write, 0 if there is none yet. */
-    public synchronized long lastSeq() {
-        return state.table().lastSeq();
-    }
-
-    public synchronized Vector vector() {
-        return state.table().vector();
-    }
-
-    /** Returns the writes of {@code progress} that this node has not merged. */
-    public synchronized Vector lacking(Vector progress) {
-        return parts.streams.lacking(progress);
-    }
-
-    /** Returns this node's progress with every writer. */
-    public synchronized OutboxItem.Summary summary() {
-        return parts.cluster.summary(parts.preservation.homes());
+    public Peering peering() {
+        return peering;
     }
 
     /** The records of peers that this node lacks because its heap is too small. */
@@ -543,11 +418,6 @@ public final class Replica {
     /** Whether this node has completed its first sync, or needs none. */
     public boolean isSynced() {
         return parts.identity.isSynced();
-    }
-
-    /** Records that the first sync begins, or that it has ended. */
-    public synchronized void synced(boolean ended) {
-        parts.identity.setSynced(ended);
     }
 
     /** Returns why this node takes no writes: another process has its name. Empty if it does. */

@@ -51,7 +51,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/** Wires the parts of a {@link Replica}. Only for this module, which uses them in {@link Replica#callLocked}. */
+/** Wires the parts of a {@link Replica}. Only for this module, which uses them in {@link Peering#callLocked}. */
 public final class ReplicaParts {
     /** A longer time between two ticks means that the process was paused. */
     private static final Duration LONGEST_TICK = Duration.ofMillis(1_500);

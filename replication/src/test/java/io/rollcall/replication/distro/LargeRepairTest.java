@@ -23,7 +23,7 @@ class LargeRepairTest {
 
     /** A round that the first opens. */
     private static boolean isEqualAfterRound(Replica opening, Replica answering) {
-        DigestRound round = new DigestRound(opening.callLocked(Reconciler::new), true);
+        DigestRound round = new DigestRound(opening.peering().callLocked(Reconciler::new), true);
         PeerRequest request = round.open();
         while (true) {
             assertThat(PeerCodec.encode(opening.self(), request)).hasSizeLessThan(WireLimits.MESSAGE_BYTES / 2);
@@ -39,11 +39,11 @@ class LargeRepairTest {
 
     private static PeerAnswer answer(Replica answering, PeerRequest request) {
         if (request instanceof PeerRequest.Digest) {
-            return answering.callLocked(Reconciler::new).root();
+            return answering.peering().callLocked(Reconciler::new).root();
         }
         return request instanceof PeerRequest.Buckets buckets
-                ? answering.callLocked(Reconciler::new).list(buckets)
-                : answering.callLocked(Reconciler::new).repair((PeerRequest.Repair) request);
+                ? answering.peering().callLocked(Reconciler::new).list(buckets)
+                : answering.peering().callLocked(Reconciler::new).repair((PeerRequest.Repair) request);
     }
 
     /** Returns the number of rounds until both have the same instances. */

@@ -23,7 +23,7 @@ class SparsePullTest {
         for (int i = 0; i < 30_000; i++) {
             node.register(up("i" + i));
         }
-        Vector seen = node.replica.vector();
+        Vector seen = node.replica.peering().vector();
         for (int i = 0; i < 30_000; i += 10) {
             node.cancel("i" + i);
         }
@@ -31,8 +31,10 @@ class SparsePullTest {
         Cursor next = null;
         int parts = 0;
         do {
-            PeerAnswer.Part part =
-                    node.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(seen, false, next), 1 << 20);
+            PeerAnswer.Part part = node.replica
+                    .peering()
+                    .callLocked(PullSource::new)
+                    .part(new PeerRequest.Pull(seen, false, next), 1 << 20);
             assertThat(part.next() == null || part.next().isAfter(from(next))).isTrue();
             next = part.next();
             records.addAll(part.records());

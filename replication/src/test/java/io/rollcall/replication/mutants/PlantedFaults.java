@@ -374,8 +374,8 @@ final class PlantedFaults {
                                 "refusal-taken-for-silence",
                                 "an instance that died with its home's process stays listed beyond its lease",
                                 "PeerLinks.java",
-                                "case REFUSED -> replica.peerRefusedConnection(node);",
-                                "case REFUSED -> replica.peerTimedOut(node);")
+                                "case REFUSED -> replica.peering().peerRefusedConnection(node);",
+                                "case REFUSED -> replica.peering().peerTimedOut(node);")
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "silence-not-sent-to-new-nodes",
@@ -422,7 +422,7 @@ final class PlantedFaults {
                         "ready-before-it-knows",
                         "a node serves before its first sync has ended",
                         "PeerReplicator.java",
-                        "if (configured) { replica.synced(false); }",
+                        "if (configured) { replica.peering().synced(false); }",
                         ""));
     }
 }

@@ -28,7 +28,7 @@ public final class ReadStreams {
 
     private static PeerAnswer.Part read(TestNode node) {
         PeerRequest.Pull all = new PeerRequest.Pull(Vector.EMPTY, false, null);
-        return node.replica.callLocked(parts -> new PullSource(parts).part(all, Integer.MAX_VALUE));
+        return node.replica.peering().callLocked(parts -> new PullSource(parts).part(all, Integer.MAX_VALUE));
     }
 
     public static InstanceRecord instance(TestNode node, String id) {

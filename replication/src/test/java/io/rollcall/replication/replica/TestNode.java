@@ -87,11 +87,11 @@ public final class TestNode {
     }
 
     public void merge(Collection<RegistryRecord> records) {
-        replica.runLocked(parts -> parts.streams.merge(records));
+        replica.peering().runLocked(parts -> parts.streams.merge(records));
     }
 
     public PeerStreams.Received hear(NodeId peer, OutboxItem item) {
-        return replica.callLocked(parts -> parts.streams.receive(peer, new PeerRequest.Batch(List.of(item))));
+        return replica.peering().callLocked(parts -> parts.streams.receive(peer, new PeerRequest.Batch(List.of(item))));
     }
 
     /** Sets the wall clock of the machine to another time. */

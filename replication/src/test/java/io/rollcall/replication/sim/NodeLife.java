@@ -159,7 +159,7 @@ public final class NodeLife {
 
     /** Returns the record of an instance, live or a tombstone; null if there is none. */
     public @Nullable InstanceRecord record(InstanceKey key) {
-        return replica.callLocked(parts -> parts.state.table().instance(key));
+        return replica.peering().callLocked(parts -> parts.state.table().instance(key));
     }
 
     public PeerReplicator replicator() {

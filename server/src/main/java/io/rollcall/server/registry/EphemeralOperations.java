@@ -64,7 +64,7 @@ record EphemeralOperations(Replica replica) {
     }
 
     private @Nullable Outcome check(InstanceKey key, Precondition.Registered wanted) {
-        LiveInstance held = replica.shown(key);
+        LiveInstance held = replica.registered(key);
         if (held == null) {
             return new Outcome.NotFound();
         }

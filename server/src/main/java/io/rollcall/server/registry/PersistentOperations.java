@@ -52,7 +52,7 @@ record PersistentOperations(Replica replica, PersistentEntries entries, EntryCha
                     ? new Outcome.Done()
                     : pending(entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author()));
         }
-        LiveInstance live = replica.shown(key);
+        LiveInstance live = replica.registered(key);
         if (live == null || mode == Mode.EPHEMERAL) {
             return live == null ? new Outcome.NotFound() : new Outcome.Done();
         }
@@ -69,7 +69,10 @@ record PersistentOperations(Replica replica, PersistentEntries entries, EntryCha
 
     /** Waits for the log first if the id is unknown here: a committed entry may not have been applied yet. */
     Outcome afterCatchUp(InstanceKey key, Supplier<Outcome> decision) {
-        if (entries.store() == null || entries.isPersistent(key) || replica.has(key) || replica.shown(key) != null) {
+        if (entries.store() == null
+                || entries.isPersistent(key)
+                || replica.has(key)
+                || replica.registered(key) != null) {
             return decision.get();
         }
         return new Outcome.Pending(entries.proposals()

@@ -381,7 +381,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         for (long beat = 1; beat <= 5; beat++) {
             OutboxItem.Summary.Progress alive = new OutboxItem.Summary.Progress(namesake, 0, beat);
             OutboxItem summary = new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of());
-            replica.runLocked(parts -> parts.streams.receive(other, new PeerRequest.Batch(List.of(summary))));
+            replica.peering().runLocked(parts -> parts.streams.receive(other, new PeerRequest.Batch(List.of(summary))));
             pass(Duration.ofSeconds(1));
         }
     }

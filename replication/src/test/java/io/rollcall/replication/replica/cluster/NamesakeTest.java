@@ -34,7 +34,7 @@ class NamesakeTest {
 
     @Test
     void a_dead_namesake_that_was_first_reported_without_a_beat_does_not_fence_the_node() {
-        node.replica.runLocked(parts -> parts.identity.namesakeReported(LATER, 0));
+        node.replica.peering().runLocked(parts -> parts.identity.namesakeReported(LATER, 0));
         hear(15, second -> List.of(new Progress(LATER, 7, 50)));
         isNotFencedAndLaterThan(LATER);
     }

@@ -51,8 +51,8 @@ class PeerMessagesTest {
     @Test
     void a_node_that_has_written_nothing_is_known_once_it_speaks() {
         hear(summary(new Progress(PEER, 0, 1)));
-        assertThat(node.replica.nodes()).extracting(KnownNode::id).contains(PEER);
-        assertThat(node.replica.summary().writers())
+        assertThat(node.replica.peering().nodes()).extracting(KnownNode::id).contains(PEER);
+        assertThat(node.replica.peering().summary().writers())
                 .extracting(Progress::writer)
                 .contains(PEER);
     }
@@ -66,7 +66,7 @@ class PeerMessagesTest {
         PeerStreams.Received received = hear(push(2, new Write.Whole(evicted), named));
 
         assertThat(received.gap()).isTrue();
-        assertThat(node.replica.vector().of(PEER)).isOne();
+        assertThat(node.replica.peering().vector().of(PEER)).isOne();
     }
 
     @Test
@@ -95,7 +95,7 @@ class PeerMessagesTest {
         hear(summary(new Progress(THIRD, 70, 5)));
         hear(retiring(THIRD, new Progress(new NodeId("c", 2), 3, 5)));
         node.passSeconds(1);
-        assertThat(node.replica.nodes()).noneMatch(state -> state.id().equals(THIRD));
+        assertThat(node.replica.peering().nodes()).noneMatch(state -> state.id().equals(THIRD));
     }
 
     @Test

@@ -52,7 +52,7 @@ class SetBackTest {
     void it_does_not_claim_to_know_what_it_wrote_since() {
         node.register(up("mine"));
         node.hear(PEER, summary(new OutboxItem.Summary.Progress(before, 3, 50)));
-        assertThat(node.replica.vector().of(before)).isZero();
+        assertThat(node.replica.peering().vector().of(before)).isZero();
 
         // Its first write there was another one than its first write here.
         node.merge(written("lost", 1));
@@ -62,8 +62,8 @@ class SetBackTest {
 
     @Test
     void its_own_summary_that_comes_back_under_its_former_name_does_not_make_that_one_alive() {
-        node.replica.runLocked(parts -> parts.identity.countBeat());
-        OutboxItem.Summary own = node.replica.summary();
+        node.replica.peering().runLocked(parts -> parts.identity.countBeat());
+        OutboxItem.Summary own = node.replica.peering().summary();
         node.hear(PEER, summary(new OutboxItem.Summary.Progress(before, 3, 50)));
         node.hear(before, own);
 
@@ -80,7 +80,7 @@ class SetBackTest {
                 new DigestKey(1, 2),
                 List.of(left),
                 null);
-        node.replica.runLocked(parts -> parts.streams.merge(part, new Cursor(0, null), all, true));
+        node.replica.peering().runLocked(parts -> parts.streams.merge(part, new Cursor(0, null), all, true));
 
         assertThat(node.replica.records()).contains(left);
         assertThat(node.has("left")).isFalse();

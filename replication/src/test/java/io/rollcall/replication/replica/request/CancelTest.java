@@ -66,7 +66,7 @@ class CancelTest {
         List<RegistryRecord> written = new ArrayList<>();
         node.register(up("a"));
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
-        node.replica.runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
+        node.replica.peering().runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
 
         node.cancel("a");
 

@@ -49,12 +49,12 @@ class NoteTest {
     @Test
     void an_unchanged_note_is_not_written_again() {
         node.replica.note(key("a"), null);
-        assertThat(node.replica.lastSeq()).isZero();
+        assertThat(node.replica.peering().lastSeq()).isZero();
         node.replica.note(key("a"), DOWN);
         node.replica.note(key("a"), DOWN);
-        assertThat(node.replica.lastSeq()).isOne();
+        assertThat(node.replica.peering().lastSeq()).isOne();
         node.replica.note(key("a"), UP);
-        assertThat(node.replica.lastSeq()).isEqualTo(2);
+        assertThat(node.replica.peering().lastSeq()).isEqualTo(2);
         assertThat(elsewhere.noted).hasSize(2);
     }
 
@@ -96,8 +96,8 @@ class NoteTest {
         assertThat(record().stamp()).isEqualTo(stamp);
         node.merge(ReadStreams.all(second));
         second.merge(ReadStreams.all(node));
-        assertThat(second.replica.callLocked(Reconciler::new).root())
-                .isEqualTo(node.replica.callLocked(Reconciler::new).root());
+        assertThat(second.replica.peering().callLocked(Reconciler::new).root())
+                .isEqualTo(node.replica.peering().callLocked(Reconciler::new).root());
         assertThat(node.replica.noted(key("a"))).isNull();
 
         node.merge(ReadStreams.all(third));
@@ -112,7 +112,7 @@ class NoteTest {
         live40Minutes();
         live40Minutes();
         assertThat(node.replica.noted(key("a"))).isEqualTo(DOWN);
-        assertThat(node.replica.lastSeq()).isOne();
+        assertThat(node.replica.peering().lastSeq()).isOne();
 
         elsewhere.kept.clear();
         node.pass(ReplicaSettings.DEFAULT.orphanTtl());
@@ -176,7 +176,8 @@ class NoteTest {
 
     @Test
     void what_a_eureka_server_has_of_a_key_that_is_kept_elsewhere_is_no_news() {
-        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
-        assertThat(node.replica.compare(registered(up("other")))).isEqualTo(EurekaReconciliation.Result.LACKED_HERE);
+        assertThat(node.replica.peering().compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
+        assertThat(node.replica.peering().compare(registered(up("other"))))
+                .isEqualTo(EurekaReconciliation.Result.LACKED_HERE);
     }
 }

@@ -50,7 +50,7 @@ class SupersedeTest {
     @Test
     void where_there_is_no_instance_nothing_is_written() {
         assertThat(node.replica.supersede(key("a"))).isFalse();
-        assertThat(node.replica.lastSeq()).isZero();
+        assertThat(node.replica.peering().lastSeq()).isZero();
     }
 
     @Test
@@ -62,9 +62,9 @@ class SupersedeTest {
         assertThat(ReadStreams.instance(node, "a").reason()).isEqualTo(TombstoneReason.MOVED);
         assertThat(node.renew("a")).isEqualTo(RequestOutcome.NOT_FOUND);
 
-        long written = node.replica.lastSeq();
+        long written = node.replica.peering().lastSeq();
         assertThat(node.replica.supersede(key("a"))).isFalse();
-        assertThat(node.replica.lastSeq()).isEqualTo(written);
+        assertThat(node.replica.peering().lastSeq()).isEqualTo(written);
         assertThat(node.changes).hasSize(2);
         assertThat(node.replica.counters().of(ReplicationCounter.SUPERSEDED)).isOne();
     }
@@ -74,7 +74,7 @@ class SupersedeTest {
         node.register(up("a"));
         node.setStatus("a", InstanceStatus.OUT_OF_SERVICE);
         List<RegistryRecord> written = new ArrayList<>();
-        node.replica.runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
+        node.replica.peering().runLocked(parts -> parts.writer.onWrite(write -> written.add(write.record())));
         node.replica.supersede(key("a"));
         assertThat(ReadStreams.override(node, "a").map(OverrideRecord::isLive)).contains(false);
         assertThat(written.get(0))
@@ -89,7 +89,7 @@ class SupersedeTest {
         node.replica.onClientChange(words::add);
         node.replica.supersede(key("a"));
         assertThat(words).isEmpty();
-        assertThat(node.replica.compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
+        assertThat(node.replica.peering().compare(registered(up("a")))).isEqualTo(EurekaReconciliation.Result.AGREED);
     }
 
     @Test
@@ -189,8 +189,8 @@ class SupersedeTest {
         List<RegistryRecord> here = ReadStreams.all(node);
         node.merge(ReadStreams.all(other));
         other.merge(here);
-        assertThat(other.replica.callLocked(Reconciler::new).root())
-                .isEqualTo(node.replica.callLocked(Reconciler::new).root());
+        assertThat(other.replica.peering().callLocked(Reconciler::new).root())
+                .isEqualTo(node.replica.peering().callLocked(Reconciler::new).root());
         assertThat(ReadStreams.all(node)).containsExactlyInAnyOrderElementsOf(ReadStreams.all(other));
         assertThat(ReadStreams.all(node)).noneMatch(RegistryRecord::isLive);
     }

@@ -42,7 +42,7 @@ class HidingTest {
     }
 
     private KnownNode state(NodeId home) {
-        return node.replica.nodes().stream()
+        return node.replica.peering().nodes().stream()
                 .filter(state -> state.id().equals(home))
                 .findFirst()
                 .orElseThrow();

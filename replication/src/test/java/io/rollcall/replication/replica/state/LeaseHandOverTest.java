@@ -96,7 +96,7 @@ class LeaseHandOverTest {
             renewing = true;
             Version gone = new Version(time.millis(), time.millis(), false, 9, true, 0, PEER);
             var tombstone = buried(id, gone, TombstoneReason.ORPHAN, new Dot(PEER, 1 + moment));
-            replica.runLocked(parts -> parts.streams.merge(List.of(tombstone)));
+            replica.peering().runLocked(parts -> parts.streams.merge(List.of(tombstone)));
             renewing = false;
 
             assertThat(replica.get(key(id)) != null)

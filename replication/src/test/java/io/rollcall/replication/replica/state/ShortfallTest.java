@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class ShortfallTest {
     private final TestNode large = new TestNode("a");
     private final TestNode small = new TestNode("b");
-    private final Reconciler atLarge = large.replica.callLocked(Reconciler::new);
-    private final Reconciler atSmall = small.replica.callLocked(Reconciler::new);
+    private final Reconciler atLarge = large.replica.peering().callLocked(Reconciler::new);
+    private final Reconciler atSmall = small.replica.peering().callLocked(Reconciler::new);
 
     ShortfallTest() {
         for (int i = 0; i < 10; i++) {
@@ -36,29 +36,35 @@ class ShortfallTest {
 
     /** Pulls one record at a time. */
     private void pull() {
-        Vector seen = small.replica.vector();
+        Vector seen = small.replica.peering().vector();
         Cursor after = null;
         do {
-            PeerAnswer.Part part =
-                    large.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(seen, false, after), 1);
+            PeerAnswer.Part part = large.replica
+                    .peering()
+                    .callLocked(PullSource::new)
+                    .part(new PeerRequest.Pull(seen, false, after), 1);
             Cursor from = after == null ? new Cursor(0, null) : after;
-            small.replica.runLocked(parts -> parts.streams.merge(part, from, part.upTo(), part.next() == null));
+            small.replica
+                    .peering()
+                    .runLocked(parts -> parts.streams.merge(part, from, part.upTo(), part.next() == null));
             after = part.next();
         } while (after != null);
     }
 
     @Test
     void a_first_sync_without_room_measures_what_the_node_lacks() {
-        small.replica.synced(false);
+        small.replica.peering().synced(false);
 
         pull();
 
         assertThat(small.replica.size()).isEqualTo(6);
         assertThat(small.replica.bytes() + small.replica.shortfall().bytes()).isEqualTo(large.replica.bytes());
         assertThat(small.replica.shortfall().isSinceFirstSync()).isTrue();
-        small.replica.synced(true);
-        PeerAnswer.Part part =
-                small.replica.callLocked(PullSource::new).part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1);
+        small.replica.peering().synced(true);
+        PeerAnswer.Part part = small.replica
+                .peering()
+                .callLocked(PullSource::new)
+                .part(new PeerRequest.Pull(Vector.EMPTY, false, null), 1);
         assertThat(part.ready()).isFalse();
     }
 
@@ -86,7 +92,7 @@ class ShortfallTest {
                         .gap())
                 .isTrue();
 
-        assertThat(small.replica.vector().of(large.replica.self())).isZero();
+        assertThat(small.replica.peering().vector().of(large.replica.self())).isZero();
     }
 
     @Test
@@ -101,6 +107,6 @@ class ShortfallTest {
 
         assertThat(small.replica.shortfall().bytes()).isZero();
         assertThat(small.replica.records()).containsExactlyInAnyOrderElementsOf(large.replica.records());
-        assertThat(small.replica.vector().of(large.replica.self())).isEqualTo(18);
+        assertThat(small.replica.peering().vector().of(large.replica.self())).isEqualTo(18);
     }
 }

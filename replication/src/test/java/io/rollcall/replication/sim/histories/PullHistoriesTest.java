@@ -52,7 +52,7 @@ class PullHistoriesTest {
         story.pass(0.2);
 
         Dot first = new Dot(writer.replica().self(), 1);
-        assertThat(pulling.replica().vector().covers(first)).isTrue();
+        assertThat(pulling.replica().peering().vector().covers(first)).isTrue();
         assertThat(story.said(pulling, "k"))
                 .as("the records that the puller's vector covers")
                 .isEqualTo("new");

@@ -179,8 +179,8 @@ public final class Referee {
             if (!client.isCancelled() || cancel == null) {
                 continue;
             }
-            boolean lost =
-                    lives().stream().noneMatch(life -> life.replica().vector().covers(cancel.dot()));
+            boolean lost = lives().stream()
+                    .noneMatch(life -> life.replica().peering().vector().covers(cancel.dot()));
             boolean beaten = lives().stream()
                     .map(life -> life.record(client.key()))
                     .anyMatch(held -> held != null && held.isNewerThan(cancel) && held.isLive());

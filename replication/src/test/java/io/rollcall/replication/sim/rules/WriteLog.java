@@ -24,7 +24,7 @@ public final class WriteLog {
     /** Records the writes of a node since the last call. */
     void observe(Replica replica, long now) {
         NodeId self = replica.self();
-        long last = replica.lastSeq();
+        long last = replica.peering().lastSeq();
         long before = seen.getOrDefault(self, 0L);
         if (last > before) {
             seen.put(self, last);
@@ -34,7 +34,7 @@ public final class WriteLog {
                             .add(record);
                     writtenAt.put(record.dot(), now);
                     if (isCancel(record)) {
-                        knownToCancel.put(record.dot(), replica.vector());
+                        knownToCancel.put(record.dot(), replica.peering().vector());
                     }
                 }
             }
@@ -78,8 +78,8 @@ public final class WriteLog {
      */
     @Nullable
     Dot unsound(Replica replica, long collected) {
-        Vector vector = replica.vector();
-        Map<String, Long> retired = replica.summary().retired();
+        Vector vector = replica.peering().vector();
+        Map<String, Long> retired = replica.peering().summary().retired();
         Map<RecordName, RegistryRecord> held = new HashMap<>();
         for (RegistryRecord record : replica.records()) {
             held.put(RecordName.of(record), record);

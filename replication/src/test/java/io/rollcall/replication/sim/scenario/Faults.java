@@ -202,7 +202,7 @@ final class Faults {
         NodeLife life = machine.life();
         return life == null
                 ? 0
-                : life.replica().nodes().stream()
+                : life.replica().peering().nodes().stream()
                         .filter(node -> node.id().equals(life.replica().self()))
                         .mapToInt(KnownNode::homes)
                         .sum();
@@ -272,7 +272,7 @@ final class Faults {
                 && held != null
                 && held.isLive()
                 && !held.version().home().equals(life.replica().self())) {
-            life.replica().runLocked(parts -> parts.merger.drop(held));
+            life.replica().peering().runLocked(parts -> parts.merger.drop(held));
             trace.line(() -> life + " loses " + client.key());
         }
     }

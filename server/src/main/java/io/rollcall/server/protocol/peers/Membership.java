@@ -115,7 +115,7 @@ final class Membership implements Feature.Part, Peers {
                         : Optional.empty());
         gate = secret == null ? null : new PeerGate(secret, environment.random(), loop::nanos);
         if (!config.get(Keys.PEERS).isEmpty()) {
-            replica.synced(false);
+            replica.peering().synced(false);
         }
     }
 
@@ -161,7 +161,7 @@ final class Membership implements Feature.Part, Peers {
                 log.warn(
                         "the setting 'peers' led to no address within {} s, so this node starts alone; check it",
                         patience.toSeconds());
-                replica.synced(true);
+                replica.peering().synced(true);
                 replicator.start();
             }
         });

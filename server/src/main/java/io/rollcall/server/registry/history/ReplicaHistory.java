@@ -83,7 +83,7 @@ public final class ReplicaHistory implements InstanceEventListener {
     @Override
     public void valueChanged(InstanceKey key, OperatorValue value, boolean counts, RegistryRecord write) {
         // The values of an instance that has gone end without an event, so that its last event says why it went.
-        boolean isListed = replica.shown(key) != null;
+        boolean isListed = replica.registered(key) != null;
         if (isListed
                 && (replica.isSynced() || (isOwn(write) && !replica.author().isEmpty()))) {
             boolean isWeight = value.name().equals(Destination.OPERATOR_WEIGHT);

@@ -215,7 +215,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         Joined parts = joined();
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
-        boolean known = before != null || parts.replica.shown(key) != null;
+        boolean known = before != null || parts.replica.registered(key) != null;
         ShownEntry now = ShownEntry.of(entry, parts.replica.noted(key), known ? ActionType.MODIFIED : ActionType.ADDED);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));

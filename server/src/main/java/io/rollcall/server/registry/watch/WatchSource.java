@@ -81,7 +81,7 @@ public final class WatchSource {
 
     /** The position after all ephemeral writes of this node. */
     Vector ownWrites() {
-        return new Vector(new TreeMap<>(Map.of(replica.self(), replica.lastSeq())));
+        return new Vector(new TreeMap<>(Map.of(replica.self(), replica.peering().lastSeq())));
     }
 
     /**
@@ -108,6 +108,7 @@ public final class WatchSource {
 
     /** Whether the view includes these writes; {@code raft} is 0 without a change to a persistent entry. */
     boolean includes(Vector ephemeral, long raft) {
-        return replica.lacking(ephemeral).reached().isEmpty() && (entries.store() == null || entries.seq() >= raft);
+        return replica.peering().lacking(ephemeral).reached().isEmpty()
+                && (entries.store() == null || entries.seq() >= raft);
     }
 }

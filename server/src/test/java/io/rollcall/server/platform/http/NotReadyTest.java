@@ -59,7 +59,7 @@ class NotReadyTest {
     @Test
     void before_the_first_synchronization_writes_succeed_and_renewals_of_unknown_leases_must_be_retried() {
         node.register("SHOP", "shop-1");
-        node.replica.synced(false);
+        node.replica.peering().synced(false);
         node.state.mayBeRead(false);
 
         node.put("/eureka/apps/SHOP/shop-1").expect(200);
@@ -69,13 +69,13 @@ class NotReadyTest {
                         .text())
                 .isEqualTo("{\"results\":[{\"status\":503}]}");
 
-        node.replica.synced(true);
+        node.replica.peering().synced(true);
         node.put("/eureka/apps/SHOP/unknown").expect(404);
     }
 
     @Test
     void before_the_first_synchronization_an_unknown_instance_in_a_eureka_batch_is_answered_503() {
-        node.replica.synced(false);
+        node.replica.peering().synced(false);
 
         HttpAnswer answer = node.post(
                 "/eureka/peerreplication/batch",

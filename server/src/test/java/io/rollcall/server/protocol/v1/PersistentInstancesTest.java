@@ -219,7 +219,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         EncodedInstance stated = EncodedInstance.of(db());
         Version version = new Version(1, 1, false, 0, false, stated.contentHash(), peer);
         InstanceRecord ephemeral = new InstanceRecord(DB, version, stated, null, new Dot(peer, 1));
-        node.replica.runLocked(parts -> parts.streams.merge(List.of(ephemeral)));
+        node.replica.peering().runLocked(parts -> parts.streams.merge(List.of(ephemeral)));
 
         node.pass(Duration.ofSeconds(5));
         assertThat(node.replica.has(DB)).isTrue();

@@ -35,9 +35,9 @@ public final class SilentPeer {
         PeerRequest.Batch batch = new PeerRequest.Batch(List.of(
                 new OutboxItem.Push(0, ids.length, writes),
                 new OutboxItem.Summary(List.of(alive), new TreeMap<>(), List.of())));
-        node.replica.runLocked(parts -> parts.streams.receive(ID, batch));
+        node.replica.peering().runLocked(parts -> parts.streams.receive(ID, batch));
         node.pass(Duration.ofSeconds(2));
-        node.replica.runLocked(parts -> parts.silentHomes.unresponsive(ID));
+        node.replica.peering().runLocked(parts -> parts.silentHomes.unresponsive(ID));
         node.pass(time);
     }
 }
