@@ -14,7 +14,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -31,7 +34,19 @@ public final class Ports {
     // The garbage collector closes a socket without a reference.
     private static final List<Closeable> HELD = new CopyOnWriteArrayList<>();
 
+    private static final Map<Integer, FileLock> LOCKS = new ConcurrentHashMap<>();
+
     private Ports() {}
+
+    /** Ends the reservation of a port that nothing uses any more. Only a test that takes thousands needs this. */
+    public static void release(int port) {
+        try {
+            Objects.requireNonNull(LOCKS.remove(port), "the port is not reserved")
+                    .release();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
 
     public static int free() {
         return freeAt("127.0.0.1");
@@ -96,6 +111,7 @@ public final class Ports {
             }
 
             new ServerSocket(port, 1, InetAddress.getByName(address)).close();
+            LOCKS.put(port, lock);
             return true;
         } catch (OverlappingFileLockException | BindException taken) {
             return false;

@@ -294,6 +294,11 @@ public final class VirtualNode {
         }
     }
 
+    /** Lets other nodes have the ports. This node must not start again. */
+    public void releasePorts() {
+        Stream.of(port, nacosPort, nacosPort + 1_000, dnsPort, raftPort).forEach(Ports::release);
+    }
+
     private void end() {
         node = null;
         isPaused = false;

@@ -6,6 +6,8 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.sequences.FixedSequences;
+import io.rollcall.server.conformance.readers.sequences.Sequences;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
@@ -22,12 +24,15 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The readers of all protocols meet the same faults, and each {@link ListRule} holds for all of them. */
+/** The readers of all protocols meet the same faults, and each {@link ListRule} holds for all of them. They also agree
+ * with a model of the status in all {@link Sequences}. */
 class AllReadersTest {
     /** The seeds 0 to 2 together meet each fault once, as do 3 to 5, and so on. */
     private static final int SEEDS_FOR_ALL_FAULTS = 3;
@@ -65,6 +70,24 @@ class AllReadersTest {
                         failure);
             }
         }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void each_reader_agrees_with_the_model_in_a_seeded_sequence(long seed, @TempDir Path folder) {
+        new Sequences(folder).checkSeed(seed);
+    }
+
+    static Stream<Named<String>> fixedSequences() {
+        String given = System.getProperty("steps");
+        return (given == null ? FixedSequences.all() : Map.of("-Dsteps", given))
+                .entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("fixedSequences")
+    void each_reader_agrees_with_the_model_in_a_fixed_sequence(String steps, @TempDir Path folder) {
+        new Sequences(folder).check(steps);
     }
 
     @Test

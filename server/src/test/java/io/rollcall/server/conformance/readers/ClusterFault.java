@@ -141,7 +141,7 @@ enum ClusterFault {
         VirtualNode node = run.readNode();
         run.disturb(node::diverge);
         run.writers().stream()
-                .filter(writer -> writer.kind == InstanceWriter.Kind.PERSISTENT)
+                .filter(writer -> writer.kind == InstanceWriter.Kind.NATIVE)
                 .limit(1)
                 .forEach(writer -> InstanceAction.REPLACE.run(run, writer));
         run.pass(5, 10);

@@ -14,7 +14,7 @@ enum InstanceAction {
             if (writer.cancel()) {
                 run.truth.cancelled(writer);
             } else {
-                run.truth.died(writer, writer.leaseSeconds);
+                run.truth.died(writer, writer.staysSeconds());
             }
             run.start(writer.kind, run.anyNode());
         }

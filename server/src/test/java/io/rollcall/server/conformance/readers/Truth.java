@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -98,20 +99,20 @@ final class Truth {
 
     /** A node has confirmed the cancel. In a fault, that node may not have received a new instance yet. */
     void cancelled(InstanceWriter writer) {
-        int afterFault = of(writer).listed.hasPassed() ? 0 : writer.leaseSeconds;
+        int afterFault = of(writer).listed.hasPassed() ? 0 : writer.staysSeconds();
         of(writer).end = new End(ListRule.TRUE_LIST_SOON, new Deadline(LAG, afterFault), false);
     }
 
     /** The instance has ended without a cancel. After a fault, it may stay for a whole lease. */
     void died(InstanceWriter writer, int staysSeconds) {
         of(writer).end =
-                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.leaseSeconds), false);
+                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(staysSeconds + LAG, writer.staysSeconds()), false);
     }
 
     /** The instance has died with more than five others, so self-preservation holds it. */
     void diedWithMany(InstanceWriter writer) {
         of(writer).end =
-                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(writer.leaseSeconds + HELD_REPORT + LAG, 0), true);
+                new End(ListRule.DRAINED_AND_DEAD_GO, new Deadline(writer.staysSeconds() + HELD_REPORT + LAG, 0), true);
     }
 
     void faultBegins() {
@@ -129,7 +130,8 @@ final class Truth {
     void faultIsOver() {
         for (Facts facts : byAddress.values()) {
             if (allHaveRestarted && facts.end != null) {
-                facts.end.gone.secondsAfterFault = Math.max(facts.writer.leaseSeconds, FaultRun.RESTART_GRACE_SECONDS);
+                facts.end.gone.secondsAfterFault =
+                        Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
             }
         }
         deadlines.stream()
@@ -145,11 +147,12 @@ final class Truth {
      * @param isNew whether the list has arrived in this second
      */
     void check(ListReader reader, ListReader.Listing list, boolean isNew) {
-        if (!byAddress.keySet().containsAll(list.addresses())) {
+        Set<String> usable = list.addresses();
+        if (!byAddress.keySet().containsAll(usable)) {
             throw ListRule.TRUE_LIST_SOON.broken(describe(reader, list, isNew) + " with an unknown address");
         }
         for (Facts facts : byAddress.values()) {
-            boolean isListed = list.addresses().contains(facts.writer.address);
+            boolean isListed = usable.contains(facts.writer.address);
             Optional<ListRule> broken = isListed ? forbids(facts, reader, list.node(), isNew) : demands(facts);
             if (broken.isPresent()) {
                 throw broken.get()

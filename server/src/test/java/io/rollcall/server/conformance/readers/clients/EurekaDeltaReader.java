@@ -5,7 +5,6 @@ import io.rollcall.server.node.VirtualNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -13,33 +12,33 @@ import java.util.stream.Collectors;
 final class EurekaDeltaReader extends PollingReader {
     private final Map<String, JsonNode> instances = new HashMap<>();
 
-    EurekaDeltaReader(NodeChoice nodes) {
-        super(nodes);
+    EurekaDeltaReader(NodeChoice nodes, String namespace) {
+        super(nodes, namespace);
     }
 
     @Override
-    Optional<Set<String>> poll(VirtualNode node) {
+    Optional<Map<String, Shown>> poll(VirtualNode node) {
         if (instances.isEmpty()) {
             return fetchAll(node);
         }
-        return get(node, node.port, "/eureka/apps/delta").flatMap(delta -> {
+        return get(node, node.port, prefix(namespace) + "/eureka/apps/delta").flatMap(delta -> {
             for (JsonNode change : EurekaListReader.instances(delta)) {
                 boolean isDeleted = change.path("actionType").asText().equals("DELETED");
                 instances.compute(change.path("instanceId").asText(), (id, before) -> isDeleted ? null : change);
             }
             return delta.at("/applications/apps__hashcode").asText().equals(reconcileHash())
-                    ? Optional.of(EurekaListReader.up(instances.values()))
+                    ? Optional.of(EurekaListReader.orders(instances.values()))
                     : fetchAll(node);
         });
     }
 
-    private Optional<Set<String>> fetchAll(VirtualNode node) {
-        return get(node, node.port, "/eureka/apps").map(list -> {
+    private Optional<Map<String, Shown>> fetchAll(VirtualNode node) {
+        return get(node, node.port, prefix(namespace) + "/eureka/apps").map(list -> {
             instances.clear();
             EurekaListReader.instances(list)
                     .forEach(instance ->
                             instances.put(instance.path("instanceId").asText(), instance));
-            return EurekaListReader.up(instances.values());
+            return EurekaListReader.orders(instances.values());
         });
     }
 

@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.VirtualNode;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A Eureka client that always fetches the whole list. */
 final class EurekaListReader extends PollingReader {
-    EurekaListReader(NodeChoice nodes) {
-        super(nodes);
+    EurekaListReader(NodeChoice nodes, String namespace) {
+        super(nodes, namespace);
     }
 
     @Override
-    Optional<Set<String>> poll(VirtualNode node) {
-        return get(node, node.port, "/eureka/apps").map(list -> up(instances(list)));
+    Optional<Map<String, Shown>> poll(VirtualNode node) {
+        return get(node, node.port, prefix(namespace) + "/eureka/apps").map(list -> orders(instances(list)));
     }
 
     static List<JsonNode> instances(JsonNode list) {
@@ -25,10 +25,9 @@ final class EurekaListReader extends PollingReader {
                 .toList();
     }
 
-    static Set<String> up(Collection<JsonNode> instances) {
+    static Map<String, Shown> orders(Collection<JsonNode> instances) {
         return instances.stream()
-                .filter(instance -> instance.path("status").asText().equals("UP"))
-                .map(instance -> instance.path("ipAddr").asText())
-                .collect(Collectors.toSet());
+                .filter(instance -> instance.path("app").asText().equals("ORDERS"))
+                .collect(Collectors.toMap(instance -> instance.path("ipAddr").asText(), Shown::ofEureka));
     }
 }

@@ -1,14 +1,11 @@
 package io.rollcall.server.conformance.readers.clients;
 
-import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
-import io.rollcall.testkit.InstanceBody;
-import java.util.Map;
 
 /** A Eureka client. It registers again when a renewal gets 404. */
 final class EurekaWriter extends InstanceWriter {
     private final int renewalSeconds;
-    private long lastDirtyTimestamp;
+
     private boolean isRegistered;
     private int seconds;
 
@@ -19,12 +16,13 @@ final class EurekaWriter extends InstanceWriter {
 
     @Override
     void send() {
-        lastDirtyTimestamp = Math.max(
-                lastDirtyTimestamp + 1,
-                LocalNode.START.plusSeconds(nodes.cluster.second()).toEpochMilli());
-        InstanceBody body = body().with("lastDirtyTimestamp", lastDirtyTimestamp)
-                .with("leaseInfo", Map.of("renewalIntervalInSecs", 10, "durationInSecs", leaseSeconds));
-        isRegistered = status("POST /eureka/apps/ORDERS", body.json()) == 204;
+        isRegistered = status(
+                        "POST /eureka/apps/ORDERS" + (isPersistent ? "?ephemeral=false" : ""),
+                        nextBody().json())
+                == 204;
+        if (isRegistered) {
+            listener.registered(claim);
+        }
     }
 
     @Override
@@ -35,7 +33,14 @@ final class EurekaWriter extends InstanceWriter {
     }
 
     private int renew() {
-        return status("PUT /eureka/apps/ORDERS/" + id() + "?status=UP&lastDirtyTimestamp=" + lastDirtyTimestamp, "");
+        int status = status(
+                "PUT /eureka/apps/ORDERS/" + id() + "?status=" + claim.status() + "&lastDirtyTimestamp="
+                        + lastDirtyTimestamp(),
+                "");
+        if (status != 0) {
+            listener.renewed(status == 200);
+        }
+        return status;
     }
 
     @Override

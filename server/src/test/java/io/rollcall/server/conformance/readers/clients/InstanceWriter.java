@@ -16,7 +16,12 @@ public abstract class InstanceWriter {
         LONG_LEASE,
         NACOS_HTTP,
         NACOS_GRPC,
-        PERSISTENT;
+        /** A user of the native API. Its instance begins as a persistent entry. */
+        NATIVE;
+
+        public boolean isNacos() {
+            return this == NACOS_HTTP || this == NACOS_GRPC;
+        }
 
         /** Creates a writer that begins at this node, if it stays with one. */
         public InstanceWriter create(String address, VirtualCluster cluster, int node, RandomGenerator random) {
@@ -26,9 +31,17 @@ public abstract class InstanceWriter {
                 case LONG_LEASE -> new EurekaWriter(this, address, sticky, Integer.MAX_VALUE, DAY_SECONDS);
                 case NACOS_HTTP -> new NacosHttpWriter(address, NodeChoice.spread(cluster, random));
                 case NACOS_GRPC -> new NacosGrpcWriter(address, sticky);
-                case PERSISTENT -> new PersistentWriter(address, sticky);
+                case NATIVE -> new NativeWriter(address, sticky);
             };
         }
+    }
+
+    /** Learns of the requests that a node has answered. */
+    public interface Listener {
+        default void registered(Claim claim) {}
+
+        /** Also called if the node asks for a registration. */
+        default void renewed(boolean isAccepted) {}
     }
 
     /** Longer than any run. */
@@ -39,13 +52,17 @@ public abstract class InstanceWriter {
     /** The IP address, by which all readers know the instance. */
     public final String address;
 
-    /** The documented seconds for which the instance stays after its last renewal. */
+    /** The documented seconds for which an ephemeral instance stays after its last renewal. */
     public final int leaseSeconds;
 
     final NodeChoice nodes;
 
-    /** A value of the metadata. */
-    int revision;
+    Claim claim = new Claim("UP", true, 1, "0", 0);
+    boolean isPersistent;
+    Listener listener = new Listener() {};
+
+    private int revision;
+    private long lastDirtyTimestamp;
 
     InstanceWriter(Kind kind, String address, NodeChoice nodes, int leaseSeconds) {
         this.kind = kind;
@@ -63,16 +80,49 @@ public abstract class InstanceWriter {
         return address + ":8080";
     }
 
-    InstanceBody body() {
+    /** Returns a registration that is newer than the last one. */
+    InstanceBody nextBody() {
+        lastDirtyTimestamp = Math.max(lastDirtyTimestamp + 1, nodes.cluster.time.millis());
+        Map<String, String> metadata = claim.metadata();
+        metadata.put("weight", Integer.toString(claim.weight()));
         return InstanceBody.up("ORDERS", id())
                 .with("ipAddr", address)
                 .with("hostName", address)
-                .with("metadata", Map.of("revision", Integer.toString(revision)));
+                .with("status", claim.status())
+                .with("metadata", metadata)
+                .with("lastDirtyTimestamp", lastDirtyTimestamp)
+                .with("leaseInfo", Map.of("renewalIntervalInSecs", 10, "durationInSecs", leaseSeconds));
+    }
+
+    long lastDirtyTimestamp() {
+        return lastDirtyTimestamp;
+    }
+
+    public void reportTo(Listener next) {
+        listener = next;
+    }
+
+    /** Lets a client with a connection read from it only every few seconds, which makes long waits cheaper. */
+    public void readRarely() {}
+
+    /** Chooses the mode of the following requests. */
+    public void setPersistent(boolean persistent) {
+        isPersistent = persistent;
+    }
+
+    /** The documented seconds for which the instance stays without its client. */
+    public int staysSeconds() {
+        return isPersistent ? DAY_SECONDS : leaseSeconds;
     }
 
     /** Registers the instance, with other metadata at each call. After a failure, {@link #tick} repeats it. */
     public final void register() {
         revision++;
+        register(new Claim("UP", true, 1, Integer.toString(revision), 0));
+    }
+
+    public final void register(Claim next) {
+        claim = next;
         send();
     }
 
@@ -92,7 +142,7 @@ public abstract class InstanceWriter {
 
     /** Ends the client without a cancel. Returns the documented seconds for which the instance stays without a fault. */
     public int crash() {
-        return leaseSeconds;
+        return staysSeconds();
     }
 
     /** Loses the connection, and goes on at the next node. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LongPollReader implements ListReader {
     private final NodeChoice nodes;
+    private final String namespace;
     private final Map<String, JsonNode> instances = new HashMap<>();
     private String token = "";
     private @Nullable Poll open;
@@ -26,8 +27,9 @@ final class LongPollReader implements ListReader {
     /** @param answer null unless the node has answered at once */
     private record Poll(VirtualNode node, int starts, HttpConnection connection, @Nullable HttpAnswer answer) {}
 
-    LongPollReader(NodeChoice nodes) {
+    LongPollReader(NodeChoice nodes, String namespace) {
         this.nodes = nodes;
+        this.namespace = namespace;
     }
 
     @Override
@@ -49,7 +51,8 @@ final class LongPollReader implements ListReader {
             // Thousands of polls would otherwise leave as many ports in TIME_WAIT.
             connection.socket().setSoLinger(true, 0);
             int others = node.local().watches.polls();
-            connection.send(VirtualNode.request("GET /api/v1/watch?apps=ORDERS&wait=1s&since=" + token, ""));
+            connection.send(VirtualNode.request(
+                    "GET " + PollingReader.prefix(namespace) + "/api/v1/watch?apps=ORDERS&wait=1s&since=" + token, ""));
             SocketBarrier.until(
                     () -> connection.hasInput() || node.local().watches.polls() > others);
             nodes.cluster.settle();
@@ -86,7 +89,7 @@ final class LongPollReader implements ListReader {
                 instances.remove(change.path("id").asText());
             }
         }
-        return Optional.of(new Listing(poll.node, EurekaListReader.up(instances.values())));
+        return Optional.of(new Listing(poll.node, EurekaListReader.orders(instances.values())));
     }
 
     private void put(JsonNode instance) {

@@ -13,17 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class NacosGrpcReader implements ListReader {
     private final NodeChoice nodes;
+    private final String namespace;
     private final NacosRpcClient connection;
     private final List<Listing> events = new ArrayList<>();
     private @Nullable JsonNode cached;
 
-    NacosGrpcReader(NodeChoice nodes) {
+    NacosGrpcReader(NodeChoice nodes, String namespace) {
         this.nodes = nodes;
+        this.namespace = namespace;
         connection = new NacosRpcClient(nodes, this::subscribe, this::process);
     }
 
     private boolean subscribe() {
-        Optional<JsonNode> answer = connection.request("SubscribeServiceRequest", "'subscribe':true");
+        Optional<JsonNode> answer =
+                connection.request("SubscribeServiceRequest", "'subscribe':true,'namespace':'" + namespace + "'");
         if (cached == null) {
             answer.ifPresent(first -> process(first.path("serviceInfo")));
         }
@@ -37,7 +40,7 @@ final class NacosGrpcReader implements ListReader {
                 || (service.path("lastRefTime").asLong()
                                 >= before.path("lastRefTime").asLong()
                         && !service.path("hosts").equals(before.path("hosts")))) {
-            events.add(new Listing(nodes.node(), NacosHttpReader.usable(service)));
+            events.add(new Listing(nodes.node(), NacosHttpReader.hosts(service)));
         }
     }
 
@@ -51,6 +54,11 @@ final class NacosGrpcReader implements ListReader {
     @Override
     public void disconnect() {
         connection.close();
+    }
+
+    @Override
+    public Optional<Shown> translate(Shown instance) {
+        return NacosHttpReader.inList(instance);
     }
 
     @Override

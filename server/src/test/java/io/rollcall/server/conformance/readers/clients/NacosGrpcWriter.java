@@ -1,6 +1,7 @@
 package io.rollcall.server.conformance.readers.clients;
 
 import io.rollcall.server.node.VirtualNode;
+import io.rollcall.testkit.JsonText;
 import java.util.Optional;
 
 /** A Nacos client 2.x or 3.x. Its node renews the instance while the connection works. */
@@ -8,21 +9,53 @@ final class NacosGrpcWriter extends InstanceWriter {
     private static final int CLOSED_SECONDS = 5;
 
     private final NacosRpcClient connection;
+    private boolean holdsEphemeral;
 
     NacosGrpcWriter(String address, NodeChoice nodes) {
         super(Kind.NACOS_GRPC, address, nodes, 30);
-        connection = new NacosRpcClient(nodes, () -> request("registerInstance"), push -> {});
+        connection = new NacosRpcClient(nodes, this::redo, push -> {});
         connection.move();
     }
 
     @Override
     void send() {
+        if (isPersistent && holdsEphemeral) {
+            // After the next change of mode, the old connection would restore its outdated registration.
+            disconnect();
+            holdsEphemeral = false;
+        }
         connection.redoNow();
     }
 
     @Override
     public void tick() {
         connection.tick();
+        if (!connection.isMoving()) {
+            listener.renewed(true);
+        }
+    }
+
+    @Override
+    public void readRarely() {
+        connection.readRarely();
+    }
+
+    private boolean redo() {
+        boolean isAccepted = request("registerInstance");
+        if (isAccepted) {
+            holdsEphemeral |= !isPersistent;
+            listener.registered(claim);
+        }
+        return isAccepted;
+    }
+
+    /** A connection renews only the ephemeral instances that it has registered. */
+    @Override
+    public void setPersistent(boolean persistent) {
+        if (isPersistent && !persistent) {
+            connection.redoSoon();
+        }
+        super.setPersistent(persistent);
     }
 
     @Override
@@ -31,9 +64,18 @@ final class NacosGrpcWriter extends InstanceWriter {
     }
 
     private boolean request(String type) {
-        String instance = "{'ip':'" + address + "','port':8080,'metadata':{'revision':'" + revision + "'}}";
+        String instance = "{'ip':'%s','port':8080,'ephemeral':%s,'enabled':%s,'healthy':%s,'weight':%d,'metadata':%s}"
+                .formatted(
+                        address,
+                        !isPersistent,
+                        claim.isEnabled(),
+                        claim.isHealthy(),
+                        claim.weight(),
+                        JsonText.write(claim.metadata()));
         return connection
-                .request("InstanceRequest", "'type':'" + type + "','instance':" + instance)
+                .request(
+                        isPersistent ? "PersistentInstanceRequest" : "InstanceRequest",
+                        "'type':'" + type + "','instance':" + instance)
                 .isPresent();
     }
 

@@ -5,6 +5,7 @@ import io.rollcall.testkit.HttpAnswer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A Nacos client 1.x. It sends each beat to a random node, and registers again if that node does not know it. */
 final class NacosHttpWriter extends InstanceWriter {
@@ -20,14 +21,23 @@ final class NacosHttpWriter extends InstanceWriter {
 
     @Override
     void send() {
-        request("POST /nacos/v1/ns/instance", "&metadata=revision%3D" + revision);
+        String metadata = claim.metadata().entrySet().stream()
+                .map(entry -> entry.getKey() + "%3D" + entry.getValue())
+                .collect(Collectors.joining(","));
+        request(
+                        "POST /nacos/v1/ns/instance",
+                        "&enabled=%s&healthy=%s&weight=%d&metadata=%s"
+                                .formatted(claim.isEnabled(), claim.isHealthy(), claim.weight(), metadata))
+                .ifPresent(answer -> listener.registered(claim));
     }
 
     @Override
     public void tick() {
-        if (++seconds % BEAT_SECONDS == 0) {
+        if (!isPersistent && ++seconds % BEAT_SECONDS == 0) {
             request("PUT /nacos/v1/ns/instance/beat", "").ifPresent(answer -> {
-                if (answer.json().path("code").asInt() == UNKNOWN) {
+                boolean isUnknown = answer.json().path("code").asInt() == UNKNOWN;
+                listener.renewed(!isUnknown);
+                if (isUnknown) {
                     send();
                 } else {
                     lastBeats.put(nodes.node(), nodes.cluster.second());
@@ -42,7 +52,10 @@ final class NacosHttpWriter extends InstanceWriter {
     }
 
     private Optional<HttpAnswer> request(String line, String more) {
-        return nodes.write(node -> node.nacosPort, line + "?serviceName=orders&port=8080&ip=" + address + more, "")
+        return nodes.write(
+                        node -> node.nacosPort,
+                        line + "?serviceName=orders&port=8080&ip=" + address + "&ephemeral=" + !isPersistent + more,
+                        "")
                 .map(answer -> answer.expect(200));
     }
 

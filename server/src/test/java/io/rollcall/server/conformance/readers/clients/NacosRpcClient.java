@@ -32,6 +32,7 @@ final class NacosRpcClient {
     private final Consumer<JsonNode> pushes;
     private @Nullable Link link;
     private boolean needsRedo;
+    private boolean readsRarely;
     private int seconds;
     private int unansweredSeconds;
 
@@ -67,6 +68,14 @@ final class NacosRpcClient {
         needsRedo = !redo.getAsBoolean();
     }
 
+    void readRarely() {
+        readsRarely = true;
+    }
+
+    void redoSoon() {
+        needsRedo = true;
+    }
+
     /** Whether the client has still to repeat its registration or subscription. */
     boolean isMoving() {
         return needsRedo;
@@ -85,8 +94,10 @@ final class NacosRpcClient {
             return ++unansweredSeconds < PATIENCE_SECONDS;
         }
         unansweredSeconds = 0;
-        return answerRequests(open)
-                && (seconds % HEALTH_CHECK_SECONDS != 0 || succeeds(ask(open, "HealthCheckRequest", "{}")));
+        if (seconds % HEALTH_CHECK_SECONDS == 0) {
+            return answerRequests(open) && succeeds(ask(open, "HealthCheckRequest", "{}"));
+        }
+        return readsRarely || answerRequests(open);
     }
 
     /** Answers the node's requests, also those that follow from the answers. Returns false if the client must move. */

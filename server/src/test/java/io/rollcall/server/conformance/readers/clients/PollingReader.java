@@ -4,25 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** A reader that asks once a second. */
 abstract class PollingReader implements ListReader {
     private final NodeChoice nodes;
+    final String namespace;
 
-    PollingReader(NodeChoice nodes) {
+    PollingReader(NodeChoice nodes, String namespace) {
         this.nodes = nodes;
+        this.namespace = namespace;
     }
 
-    /** Returns the usable addresses; empty if the client would ask the next node. */
-    abstract Optional<Set<String>> poll(VirtualNode node);
+    /** Returns the instances by address; empty if the client would ask the next node. */
+    abstract Optional<Map<String, Shown>> poll(VirtualNode node);
 
     @Override
     public List<Listing> read() {
-        return nodes.ask(node -> poll(node).map(addresses -> new Listing(node, addresses))).stream()
+        return nodes.ask(node -> poll(node).map(instances -> new Listing(node, instances))).stream()
                 .toList();
     }
 
@@ -32,6 +34,10 @@ abstract class PollingReader implements ListReader {
         return answer.status() == 503
                 ? Optional.empty()
                 : Optional.of(answer.expect(200).json());
+    }
+
+    static String prefix(String namespace) {
+        return namespace.equals("public") ? "" : "/ns/" + namespace;
     }
 
     static Stream<JsonNode> elements(JsonNode array) {

@@ -1,0 +1,16 @@
+package io.rollcall.server.conformance.readers.clients;
+
+import java.util.Optional;
+
+/** How much of an instance a protocol shows. */
+public interface Dialect {
+    /** Returns what the protocol shows of this instance; empty if it leaves the instance out. */
+    default Optional<Shown> translate(Shown instance) {
+        return Optional.of(instance);
+    }
+
+    /** Whether this protocol shows an instance as usable while self-preservation holds it. */
+    default boolean usesHeldInstances() {
+        return true;
+    }
+}

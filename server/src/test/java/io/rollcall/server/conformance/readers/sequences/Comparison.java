@@ -1,0 +1,190 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import io.rollcall.server.conformance.readers.clients.Dialect;
+import io.rollcall.server.conformance.readers.clients.InstanceRoute;
+import io.rollcall.server.conformance.readers.clients.ListReader;
+import io.rollcall.server.conformance.readers.clients.Shown;
+import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Compares the readers and the routes for one instance with the model. */
+final class Comparison {
+    private final VirtualCluster cluster;
+    private final Collection<Address> addresses;
+    private final List<String> namespaces;
+    private final Map<ListReader, String> readers = new LinkedHashMap<>();
+    private final Map<ListReader, ListReader.Listing> lastLists = new HashMap<>();
+
+    /** What the routes have last confirmed. */
+    private final Map<Address, Optional<Shown>> confirmed = new HashMap<>();
+
+    /** The last round in which callers might use an address. A round ends when all readers agree with the model. */
+    private final Map<Address, Integer> usableIn = new HashMap<>();
+
+    private int round;
+    private int turn;
+
+    /** @param addresses a live view */
+    Comparison(VirtualCluster cluster, Collection<Address> addresses, List<String> namespaces) {
+        this.cluster = cluster;
+        this.addresses = addresses;
+        this.namespaces = namespaces;
+        for (String namespace : namespaces) {
+            ListReader.ofEachKind(cluster, namespace, 1).forEach(reader -> readers.put(reader, namespace));
+        }
+    }
+
+    /** Must follow each change of the model. */
+    void noteUsable() {
+        addresses.stream().filter(Comparison::mayBeUsed).forEach(address -> usableIn.put(address, round));
+    }
+
+    static boolean mayBeUsed(Address address) {
+        return address.model.isVague()
+                || address.model.shown().filter(Shown::isUp).isPresent();
+    }
+
+    /** Passes one second, and up to {@code mostSeconds} while a reader differs from the model. */
+    void awaitAgreement(int mostSeconds, Runnable passSecond) {
+        List<ListReader> behind = new ArrayList<>(readers.keySet());
+        for (int second = 1; ; second++) {
+            List<Optional<Shown>> before = expected();
+            passSecond.run();
+            if (!before.equals(expected())) {
+                // A client has acted by itself, and readers get the same time for that change.
+                second = 1;
+                behind = new ArrayList<>(readers.keySet());
+            }
+            behind.forEach(this::read);
+            behind.removeIf(reader -> mismatch(reader).isEmpty());
+            Optional<Mismatch> mismatch = behind.isEmpty() ? mismatchOfRoutes() : mismatch(behind.get(0));
+            if (mismatch.isEmpty()) {
+                round++;
+                noteUsable();
+                return;
+            }
+            if (second == mostSeconds) {
+                throw mismatch.get();
+            }
+        }
+    }
+
+    private List<Optional<Shown>> expected() {
+        return addresses.stream().map(address -> address.model.shown()).toList();
+    }
+
+    /** A list may be a round late, but must not offer an instance that was never usable in that time. */
+    private void read(ListReader reader) {
+        for (ListReader.Listing list : reader.read()) {
+            lastLists.put(reader, list);
+            Set<String> usable = list.addresses();
+            for (Address address : addresses) {
+                if (usable.contains(address.ip) && usableIn.getOrDefault(address, -2) < round - 1) {
+                    throw mismatch(address, name(reader, list), "UP");
+                }
+            }
+        }
+    }
+
+    private Optional<Mismatch> mismatch(ListReader reader) {
+        ListReader.Listing list = lastLists.get(reader);
+        if (list == null) {
+            return Optional.of(new Mismatch(0, reader.getClass().getSimpleName() + " has no list"));
+        }
+        return addresses.stream()
+                .flatMap(
+                        address -> compare(
+                                address,
+                                reader,
+                                name(reader, list),
+                                Optional.ofNullable(list.instances().get(address.ip)))
+                                .stream())
+                .findFirst();
+    }
+
+    private String name(ListReader reader, ListReader.Listing list) {
+        return reader.getClass().getSimpleName() + " of " + readers.get(reader) + " at " + list.node();
+    }
+
+    /** Asks for each changed instance. The routes take turns at the nodes, so that each node answers. */
+    private Optional<Mismatch> mismatchOfRoutes() {
+        List<VirtualNode> nodes = runningNodes();
+        for (Address address : addresses) {
+            if (address.model.isVague() || address.model.shown().equals(confirmed.get(address))) {
+                continue;
+            }
+            for (String namespace : namespaces) {
+                for (InstanceRoute route : InstanceRoute.values()) {
+                    VirtualNode node = nodes.get(turn++ % nodes.size());
+                    Optional<Mismatch> mismatch = compare(
+                            address,
+                            route,
+                            "the route " + route + " of " + namespace + " at " + node,
+                            route.read(node, namespace, address.ip));
+                    if (mismatch.isPresent()) {
+                        return mismatch;
+                    }
+                }
+            }
+            confirmed.put(address, address.model.shown());
+        }
+        return Optional.empty();
+    }
+
+    /** Lets the routes confirm all instances again. */
+    void forgetRoutes() {
+        confirmed.clear();
+    }
+
+    /** Asks each node before the clock moves, while messages between them are still to come. */
+    void requireUnused(Address address) {
+        for (VirtualNode node : runningNodes()) {
+            if (InstanceRoute.EUREKA_BY_APPLICATION
+                    .read(node, "public", address.ip)
+                    .filter(Shown::isUp)
+                    .isPresent()) {
+                throw mismatch(address, "node " + node, "UP right after the step");
+            }
+        }
+    }
+
+    private List<VirtualNode> runningNodes() {
+        return cluster.members().stream().filter(VirtualNode::isRunning).toList();
+    }
+
+    private Optional<Mismatch> compare(Address address, Dialect dialect, String who, Optional<Shown> seen) {
+        InstanceModel model = address.model;
+        Optional<Shown> expected = model.shown().flatMap(dialect::translate);
+        // Whether Nacos marks a held instance depends on the rest of the service.
+        boolean isMarked = model.isHeld()
+                && !dialect.usesHeldInstances()
+                && seen.equals(expected.map(shown -> shown.withStatus("DOWN")));
+        return model.isVague() || seen.equals(expected) || isMarked
+                ? Optional.empty()
+                : Optional.of(mismatch(address, who, describe(seen)));
+    }
+
+    private Mismatch mismatch(Address address, String who, String seen) {
+        return new Mismatch(
+                address.number,
+                "in second %d, %s shows %s; the model has %s"
+                        .formatted(cluster.second(), who, seen, describe(address.model.shown())));
+    }
+
+    private static String describe(Optional<Shown> instance) {
+        return instance.map(Shown::toString).orElse("nothing");
+    }
+
+    /** The readers keep their lists, and resume with their next read. */
+    void disconnect() {
+        readers.keySet().forEach(ListReader::disconnect);
+    }
+}

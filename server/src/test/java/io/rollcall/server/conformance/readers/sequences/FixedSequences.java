@@ -1,0 +1,103 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The sequences that every build runs, by their names. */
+public final class FixedSequences {
+    /** Each row has the arguments of a registration, and then an operator's steps. */
+    private static final List<String> ROWS = List.of(
+            "; drain #",
+            "; set # weight=0",
+            "; set # weight=0; override # status=UP",
+            "; set # weight=4 owner=anna; override # status=DOWN",
+            "status=DOWN; drain #",
+            "status=DOWN; set # weight=0",
+            "status=DOWN; override # status=UP",
+            "; eureka-metadata # owner=anna; eureka-override # status=OUT_OF_SERVICE");
+
+    private FixedSequences() {}
+
+    public static Map<String, String> all() {
+        Map<String, String> all = new LinkedHashMap<>();
+        all.put("ephemeral instances", table("by=EUREKA", ""));
+        all.put("instances of Nacos clients", table("by=NACOS_HTTP", ""));
+        all.put("persistent entries", table("by=NATIVE persistent", ""));
+        all.put("remembered instances", table("by=LONG_LEASE", "; restart-all"));
+        all.put(
+                "held instances",
+                table("by=EUREKA", "; wait seconds=40; many-die" + eachRow(row -> "; crash #") + "; wait seconds=40"));
+        all.put(
+                "a minute and half an hour after the instance has gone",
+                """
+                1 public
+                register 2 by=NACOS_HTTP; register 3 by=NACOS_HTTP; register 4 by=NACOS_GRPC; register 5 by=NACOS_HTTP
+                nacos-update 2 enabled=false; nacos-update 3 enabled=false weight=5; drain 4; drain 5; set 5 weight=4
+                crash 2; crash 3; crash 4; crash 5
+                wait seconds=50; register 2; cancel 2
+                wait seconds=30; register 3; cancel 3
+                wait seconds=1650; register 4
+                wait seconds=150; register 5
+                """);
+        all.put(
+                "a new process and a running client after a long downtime",
+                """
+                1 public
+                register 2; register 3; drain 2; drain 3; crash 2
+                restart-all seconds=120; register 2; wait seconds=10
+                """);
+        all.put(
+                "a node misses the removal of a weight, and starts first",
+                """
+                3 public
+                register 2; set 2 weight=0; stop at=b; set 2 weight=none
+                restart-all order=bac gap=13; wait seconds=10
+                """);
+        all.put(
+                "a failed health check",
+                """
+                1 public dev
+                register 1 by=NACOS_HTTP persistent check status=OUT_OF_SERVICE; toggle-check 1; wait seconds=10
+                nacos-update 1 enabled=true; override 1 status=UP; drain 1; remove-override 1
+                toggle-check 1; wait seconds=10
+                """);
+        all.put(
+                "a drain outlasts the Nacos update before it, but not a persistent entry after it",
+                """
+                1 public
+                register 2 by=NACOS_GRPC; register 3 by=NACOS_HTTP persistent; register 4 by=NACOS_HTTP
+                nacos-update 2 enabled=false; nacos-update 3 enabled=false; set 4 weight=0
+                drain 2; drain 3; drain 4; change-mode 3; crash 2; crash 3; crash 4
+                wait seconds=100; register 2; register 3; register 4 persistent; cancel 4; register 4
+                """);
+        all.put(
+                "a report counts again after an update or an override",
+                """
+                1 public
+                register 2 by=NACOS_GRPC; nacos-update 2 healthy=false; register 2
+                register 3 status=DOWN; eureka-override 3 status=OUT_OF_SERVICE; nacos-update 3 enabled=true
+                register 4 by=LONG_LEASE; drain 4; restart-all; eureka-remove-override 4
+                """);
+        return all;
+    }
+
+    /** Runs all rows for one kind of instance, own and borrowed, and changes the mode there and back. */
+    private static String table(String client, String preparation) {
+        return "1 public dev"
+                + eachRow(row -> "; register # " + client + " " + row.substring(0, row.indexOf(';')))
+                + preparation
+                + eachRow(row -> row.substring(row.indexOf(';')))
+                + eachRow(row -> "; change-mode #")
+                + eachRow(row -> "; change-mode #");
+    }
+
+    private static String eachRow(Function<String, String> steps) {
+        return IntStream.range(0, ROWS.size())
+                .mapToObj(index -> steps.apply(ROWS.get(index)).replace("#", Integer.toString(index + 1)))
+                .collect(Collectors.joining());
+    }
+}

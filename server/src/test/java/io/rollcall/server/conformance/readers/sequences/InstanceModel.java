@@ -1,0 +1,312 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import io.rollcall.server.conformance.readers.clients.Claim;
+import io.rollcall.server.conformance.readers.clients.InstanceWriter;
+import io.rollcall.server.conformance.readers.clients.Shown;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Whether the nodes list one address, and when an operator's settings for it end: the second table of docs/status.md. It
+ * never asks a node. All times are seconds.
+ */
+final class InstanceModel implements InstanceWriter.Listener {
+    private static final int MINUTE = 60;
+    private static final int HALF_HOUR = 1_800;
+
+    /** Three intervals of a health check, and the time to hand it to another node. */
+    private static final int CHECK_DELAY = 6;
+
+    final StatusModel status = new StatusModel();
+
+    int registrations;
+
+    private final LongSupplier clock;
+    private InstanceWriter.Kind kind = InstanceWriter.Kind.EUREKA;
+    private int lease;
+    private Presence presence = Presence.ABSENT;
+
+    /** When the lease ends, or when the instance has gone in another way. */
+    private Moment gone = Moment.LONG_AGO;
+
+    /** When the nodes drop a held or remembered instance. */
+    private Moment dropped = Moment.NEVER;
+
+    private Moment nacosUpdateEnds = Moment.LONG_AGO;
+    private Moment verdict = Moment.LONG_AGO;
+    private boolean hasRenewedFirst;
+
+    /** Whether a restart or a hold has left the report or the settings open for the rest of the run. */
+    private boolean isOpen;
+
+    /** Whether the last list of a stopped node may lack the last registration, or its end. */
+    private boolean isMissedByStoppedNode;
+
+    private boolean stoppedNodeHasSettings;
+
+    /** Until when the nodes may remember different registrations. */
+    private long differsUntil;
+
+    /** Until when a node that has renewed the lease for an operator may refute the end of a connection. */
+    private long refutedUntil;
+
+    enum Presence {
+        ABSENT,
+        REGISTERED,
+        /** Held as soon as its lease ends. */
+        PROTECTED,
+        REMEMBERED
+    }
+
+    InstanceModel(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    private long now() {
+        return clock.getAsLong();
+    }
+
+    Optional<Shown> shown() {
+        return isListed() ? Optional.of(status.shown()) : Optional.empty();
+    }
+
+    boolean isListed() {
+        return presence != Presence.ABSENT;
+    }
+
+    boolean isHeld() {
+        return presence == Presence.PROTECTED && !gone.isAhead(now());
+    }
+
+    boolean isRemembered() {
+        return presence == Presence.REMEMBERED;
+    }
+
+    InstanceWriter.Kind kind() {
+        return kind;
+    }
+
+    private Moment unlisted() {
+        return presence == Presence.REGISTERED ? gone : dropped;
+    }
+
+    /** Whether the docs leave open what callers see now. */
+    boolean isVague() {
+        return isOpen || now() < differsUntil || (isListed() && (unlisted().isNear(now()) || verdict.isNear(now())));
+    }
+
+    private boolean isNacosUpdateEnding() {
+        return status.hasSettings(true) && minuteEnds().isNear(now());
+    }
+
+    /** From when on a registration finds nothing of a Nacos update. */
+    private Moment minuteEnds() {
+        return isRemembered() && !kind.isNacos() && !hasRenewedFirst ? gone.plus(MINUTE) : nacosUpdateEnds;
+    }
+
+    /** Whether the docs leave open what a new registration would keep. */
+    boolean isAtBorder() {
+        return isVague()
+                || isNacosUpdateEnding()
+                || (isListed() && !kind.isNacos() && gone.isNear(now()))
+                || gone.plus(HALF_HOUR).isNear(now());
+    }
+
+    /** Runs once a second. */
+    void tick() {
+        if (isListed() && unlisted().hasPassed(now())) {
+            presence = Presence.ABSENT;
+            isMissedByStoppedNode = true;
+        }
+        if (!isListed() && nacosUpdateEnds.hasPassed(now())) {
+            status.endSettings(true);
+        }
+        if (!isListed() && gone.plus(HALF_HOUR).hasPassed(now())) {
+            status.endSettings(false);
+        }
+    }
+
+    private void goesAt(Moment moment) {
+        gone = status.isPersistent ? Moment.NEVER : moment;
+        nacosUpdateEnds = gone.plus(MINUTE);
+    }
+
+    void processStarts(InstanceWriter.Kind client, int leaseSeconds, boolean isPersistent) {
+        kind = client;
+        lease = leaseSeconds;
+        status.isPersistent = isPersistent;
+    }
+
+    @Override
+    public void registered(Claim claim) {
+        registrations++;
+        boolean isNewProcess = !kind.isNacos() && gone.hasPassed(now()) && !hasRenewedFirst;
+        boolean isNewEntry = status.isPersistent && !isListed();
+        if (isNewProcess || isNewEntry) {
+            status.endSettings(false);
+        }
+        if (minuteEnds().hasPassed(now()) || isNewEntry) {
+            status.endSettings(true);
+        }
+        boolean setsReport = kind.isNacos() || (kind == InstanceWriter.Kind.NATIVE && status.isPersistent);
+        awaitVerdict();
+        boolean resists = isListed() && !setsReport && status.resists(claim);
+        isOpen |= resists && (isRemembered() ? !isNewProcess : isHeld());
+        status.register(claim, resists && !isNewProcess);
+        leaseBegins();
+    }
+
+    private void leaseBegins() {
+        presence = Presence.REGISTERED;
+        goesAt(Moment.at(now() + lease));
+        hasRenewedFirst = false;
+        isMissedByStoppedNode = true;
+        differsUntil = 0;
+        awaitVerdict();
+    }
+
+    @Override
+    public void renewed(boolean isAccepted) {
+        hasRenewedFirst = !isAccepted;
+        if (isAccepted) {
+            if (isRemembered()) {
+                leaseBegins();
+            }
+            goesAt(Moment.at(now() + lease));
+            if (kind == InstanceWriter.Kind.NACOS_HTTP) {
+                status.nacosBeat();
+            }
+        }
+    }
+
+    void cancelled() {
+        status.endSettings(false);
+        if (status.isPersistent) {
+            status.endSettings(true);
+        }
+        status.isPersistent = false;
+        goesAt(gone.isAhead(now()) ? Moment.at(now()) : new Moment(gone.first(), now()));
+        presence = Presence.ABSENT;
+        isMissedByStoppedNode = true;
+    }
+
+    void connectionClosed(int staysSeconds) {
+        if (presence == Presence.REGISTERED) {
+            goesAt(new Moment(now(), Math.max(now() + staysSeconds, refutedUntil)));
+        }
+    }
+
+    void modeChanged() {
+        awaitVerdict();
+        status.changeMode();
+        refutedUntil = now() + lease;
+        leaseBegins();
+        if (kind == InstanceWriter.Kind.NACOS_GRPC) {
+            // Without a connection, the instance may have the lease of a client that sends beats.
+            goesAt(gone.or(now() + lease / 2));
+        }
+    }
+
+    /** An operator's request that changes the record renews the lease, if it reaches the home. */
+    void mayBeRenewed() {
+        refutedUntil = now() + lease;
+        isMissedByStoppedNode = true;
+        if (isRemembered()) {
+            gone = gone.or(now() + lease);
+            remember(dropped.or(now() + lease));
+        } else {
+            goesAt(gone.or(now() + lease));
+        }
+    }
+
+    void togglePort() {
+        awaitVerdict();
+        status.isPortClosed = !status.isPortClosed;
+        awaitVerdict();
+    }
+
+    void awaitVerdict() {
+        if (status.failsCheck()) {
+            verdict = new Moment(now(), now() + CHECK_DELAY);
+        }
+    }
+
+    /** Self-preservation will hold the instance, at least until a new one can have replaced it. */
+    void protect(Moment replaced) {
+        if (presence == Presence.REGISTERED && !status.isPersistent) {
+            presence = Presence.PROTECTED;
+            dropped = replaced;
+        } else if (presence == Presence.PROTECTED) {
+            dropped = dropped.or(replaced.first());
+        }
+    }
+
+    void protectionEnds() {
+        if (presence == Presence.PROTECTED) {
+            presence = Presence.REGISTERED;
+            gone = gone.isAhead(now()) ? gone : gone.or(now());
+        }
+    }
+
+    void oneNodeStops() {
+        stoppedNodeHasSettings = status.hasSettings();
+        homeMayChange();
+        isMissedByStoppedNode = now() < differsUntil;
+    }
+
+    /** @param mayUseOwnList whether the peers have restarted so lately that they are no source */
+    void oneNodeStarted(int grace, boolean mayUseOwnList) {
+        homeMayChange();
+        long forgotten = now() + Math.max(lease, grace);
+        if (isRemembered()) {
+            remember(dropped.or(forgotten));
+        }
+        if (mayUseOwnList && isMissedByStoppedNode && presence != Presence.REGISTERED) {
+            differsUntil = forgotten + 5;
+        }
+    }
+
+    /** The other nodes do not know the last renewal, so they count a whole lease. */
+    private void homeMayChange() {
+        awaitVerdict();
+        if (presence == Presence.REGISTERED) {
+            goesAt(gone.or(now() + lease));
+        }
+    }
+
+    /** After a kill, a node overestimates its downtime by up to a minute. */
+    void allNodesStop(long firstStop, boolean isKill, boolean hasOlderList) {
+        if (status.isPersistent) {
+            return;
+        }
+        if (!isListed() || isVague()) {
+            isOpen |= status.hasSettings() || (hasOlderList && stoppedNodeHasSettings);
+        }
+        if (isVague() || (hasOlderList && isMissedByStoppedNode)) {
+            differsUntil = Long.MAX_VALUE;
+        }
+        if (isListed()) {
+            presence = Presence.REMEMBERED;
+            gone = gone.or(now() + lease).or(firstStop + lease - (isKill ? MINUTE : 0));
+            remember(Moment.NEVER);
+        }
+    }
+
+    /** @param hasClient whether a client may have tried to renew at a node that was not ready */
+    void allNodesStarted(Moment start, int grace, boolean hasClient) {
+        Moment forgotten = start.plus(Math.max(lease, grace));
+        if (isRemembered()) {
+            remember(forgotten);
+            gone = hasClient ? gone.or(now() + lease) : gone;
+        }
+        if (differsUntil == Long.MAX_VALUE) {
+            differsUntil = forgotten.last() + 5;
+        }
+        awaitVerdict();
+    }
+
+    private void remember(Moment until) {
+        dropped = until;
+        nacosUpdateEnds = new Moment(until.first(), until.last() + MINUTE);
+    }
+}

@@ -1,0 +1,71 @@
+package io.rollcall.server.conformance.readers.sequences;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Runs sequences, each in a new cluster below the folder. A failure names the shortest sequence that still fails. */
+public final class Sequences {
+    private final Path folder;
+    private int runs;
+
+    record Failure(Sequence sequence, Mismatch mismatch) {}
+
+    public Sequences(Path folder) {
+        this.folder = folder;
+    }
+
+    public void checkSeed(long seed) {
+        RandomSteps steps = new RandomSteps(seed);
+        run(steps.emptySequence(), steps::play).ifPresent(this::report);
+    }
+
+    /** Also fails if the run skips a step, because the sequence would then test less than it says. */
+    public void check(String text) {
+        Sequence sequence = Sequence.parse(text);
+        run(sequence, run -> sequence.steps().forEach(step -> {
+                    if (!run.take(step)) {
+                        throw new AssertionError("the step is impossible, or too near to a border of time: " + step);
+                    }
+                }))
+                .ifPresent(this::report);
+    }
+
+    Optional<Failure> run(Sequence sequence, Consumer<SequenceRun> steps) {
+        try (SequenceRun run = new SequenceRun(sequence, Files.createDirectories(folder.resolve("run-" + runs++)))) {
+            try {
+                run.start();
+                steps.accept(run);
+                run.compare();
+                return Optional.empty();
+            } catch (Mismatch mismatch) {
+                return Optional.of(new Failure(sequence.with(run.taken), mismatch));
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    void report(Failure first) {
+        List<Failure> failures = new ArrayList<>(List.of(first));
+        Predicate<Sequence> fails =
+                sequence -> run(sequence, run -> sequence.steps().forEach(run::take))
+                        .map(failures::add)
+                        .isPresent();
+        Sequence alone = first.sequence.with(first.sequence.steps().stream()
+                .filter(step -> step.instance() == 0 || step.instance() == first.mismatch.instance)
+                .toList());
+        (fails.test(alone) ? alone : first.sequence).shrink(fails);
+        Failure shortest = failures.get(failures.size() - 1);
+        throw new AssertionError(
+                "%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fixed*' -Dsteps='%s'"
+                        .formatted(shortest.mismatch.getMessage(), shortest.sequence),
+                first.mismatch);
+    }
+}
