@@ -172,7 +172,7 @@ class ForwardedRenewalsTest {
         // A digest round brings this record to the odd node, which is named as its writer but does not know the write.
         // It therefore writes all its records again in the next epoch. Trigger that here, so that it does not happen
         // during another test.
-        nodes.odd.runLocked(parts -> parts.streams.merge(List.of(stray)));
+        nodes.odd.peering().runLocked(parts -> parts.streams.merge(List.of(stray)));
         assertThat(nodes.odd.self().incarnation()).isGreaterThan(before.incarnation());
     }
 

@@ -199,7 +199,7 @@ public final class OddCluster implements AutoCloseable {
 
     /** Returns a record of the odd node. */
     public InstanceRecord oddRecord(String id) {
-        return odd.callLocked(parts -> parts.state.table().requireInstance(key(id)));
+        return odd.peering().callLocked(parts -> parts.state.table().requireInstance(key(id)));
     }
 
     /** Encodes an answer of the odd node. */

@@ -56,4 +56,43 @@ class ValuesUpgradeIT {
             assertThat(listed(cluster.c, "rollcall.weight")).isEmpty();
         }
     }
+
+    @Test
+    void the_values_of_both_modes_survive_an_upgrade_from_the_fourth_release_and_a_rollback() {
+        try (ProcessCluster cluster = new ProcessCluster(folder)) {
+            cluster.nodes.forEach(node -> node.of(RollcallJar.FOURTH));
+            cluster.start();
+            register(cluster.a, "first");
+            registerEntry(cluster.a);
+            Eventually.asserted(() -> patch(cluster.a, "{\"weight\":0.5,\"metadata\":{\"owner\":\"anna\"}}"));
+            assertAllList(cluster, "rollcall.weight", "0.5", "0.5");
+
+            cluster.c.of(RollcallJar.CURRENT).restart();
+            registerEntry(cluster.c);
+            assertAllList(cluster, "rollcall.weight", "0.5", "0.5");
+            Eventually.asserted(() -> patch(cluster.c, "{\"weight\":0,\"metadata\":{\"owner\":null}}"));
+            assertAllList(cluster, "status", "OUT_OF_SERVICE", "OUT_OF_SERVICE");
+            assertAllList(cluster, "owner");
+
+            cluster.c.of(RollcallJar.FOURTH).restart();
+            Eventually.asserted(() -> patch(cluster.c, "{\"weight\":null}"));
+            assertAllList(cluster, "status", "UP", "UP");
+        }
+    }
+
+    private static void registerEntry(RollcallProcess node) {
+        Eventually.asserted(() -> node.post("/eureka/apps/ORDERS?ephemeral=false", InstanceBody.up("ORDERS", "entry"))
+                .expect(204));
+    }
+
+    private static void patch(RollcallProcess node, String values) {
+        assertThat(listed(node, "instanceId")).hasSize(2);
+        node.send("PATCH", "/api/v1/applications/ORDERS/values", values, "Content-Type", "application/json")
+                .expect(200);
+    }
+
+    private static void assertAllList(ProcessCluster cluster, String field, String... values) {
+        Eventually.asserted(() ->
+                cluster.nodes.forEach(node -> assertThat(listed(node, field)).containsExactly(values)));
+    }
 }
