@@ -170,7 +170,7 @@ final class Truth {
 
     private Optional<ListRule> forbids(Facts facts, ListReader reader, VirtualNode node, boolean isNew) {
         End end = facts.end;
-        if (end != null && end.gone.hasPassed() && !(end.isHeld && reader.usesHeldInstances())) {
+        if (end != null && end.gone.hasPassed() && !(end.isHeld && !reader.isNacos())) {
             return Optional.of(end.rule);
         }
         Drain drain = facts.drain;

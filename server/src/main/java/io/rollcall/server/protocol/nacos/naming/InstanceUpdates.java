@@ -106,7 +106,7 @@ public final class InstanceUpdates {
                 : completedFuture(null);
     }
 
-    /** An instance whose id is that of Nacos, with what it has registered. */
+    /** The registration of an instance that has a Nacos id. */
     private record Found(LiveInstance held, Instance instance, NacosInstance stated) {
         Optional<Updated> after(Outcome outcome) {
             return Naming.require(outcome) instanceof Outcome.NotFound

@@ -9,8 +9,8 @@ public interface Dialect {
         return Optional.of(instance);
     }
 
-    /** Whether this protocol shows an instance as usable while self-preservation holds it. */
-    default boolean usesHeldInstances() {
-        return true;
+    /** Nacos shows a held instance as unhealthy, and a drained one as disabled whatever it reports. */
+    default boolean isNacos() {
+        return false;
     }
 }

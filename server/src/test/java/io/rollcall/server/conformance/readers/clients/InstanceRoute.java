@@ -37,7 +37,7 @@ public enum InstanceRoute implements Dialect {
     }
 
     @Override
-    public boolean usesHeldInstances() {
-        return this != NACOS;
+    public boolean isNacos() {
+        return this == NACOS;
     }
 }

@@ -62,7 +62,7 @@ final class NacosGrpcReader implements ListReader {
     }
 
     @Override
-    public boolean usesHeldInstances() {
-        return false;
+    public boolean isNacos() {
+        return true;
     }
 }

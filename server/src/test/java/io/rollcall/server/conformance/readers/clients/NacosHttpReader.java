@@ -34,7 +34,7 @@ final class NacosHttpReader extends PollingReader {
     }
 
     @Override
-    public boolean usesHeldInstances() {
-        return false;
+    public boolean isNacos() {
+        return true;
     }
 }

@@ -162,11 +162,13 @@ final class Comparison {
 
     private Optional<Mismatch> compare(Address address, Dialect dialect, String who, Optional<Shown> seen) {
         InstanceModel model = address.model;
-        Optional<Shown> expected = model.shown().flatMap(dialect::translate);
+        boolean isDisabled = dialect.isNacos() && model.status.isDrained();
+        Optional<Shown> expected = model.shown()
+                .map(shown -> isDisabled ? shown.withStatus("OUT_OF_SERVICE") : shown)
+                .flatMap(dialect::translate);
         // Whether Nacos marks a held instance depends on the rest of the service.
-        boolean isMarked = model.isHeld()
-                && !dialect.usesHeldInstances()
-                && seen.equals(expected.map(shown -> shown.withStatus("DOWN")));
+        boolean isMarked =
+                model.isHeld() && dialect.isNacos() && seen.equals(expected.map(shown -> shown.withStatus("DOWN")));
         return model.isVague() || seen.equals(expected) || isMarked
                 ? Optional.empty()
                 : Optional.of(mismatch(address, who, describe(seen)));

@@ -50,6 +50,10 @@ final class StatusModel {
         return new Shown(status(weight, failsCheck()), weight, metadata);
     }
 
+    boolean isDrained() {
+        return setting(OVERRIDE).equals(Optional.of(OUT));
+    }
+
     /** The first table, row by row. */
     private String status(int weight, boolean failsCheck) {
         Optional<String> override = setting(OVERRIDE);
