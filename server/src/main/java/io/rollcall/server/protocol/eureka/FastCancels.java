@@ -24,7 +24,7 @@ record FastCancels(Registry registry) implements FastPath {
             return null;
         }
         InstanceKey key = PlainHead.instance(request);
-        LiveInstance held = key == null ? null : registry.registered(key);
+        LiveInstance held = key == null ? null : registry.own(key);
         if (held == null) {
             return null;
         }

@@ -37,6 +37,7 @@ final class RenderedHost {
 
     private final long contentHash;
     private final InstanceStatus status;
+    private final InstanceStatus override;
     private final byte[] json;
 
     /** Positions in {@link #json}. */
@@ -53,6 +54,7 @@ final class RenderedHost {
         isEnabled = mapped.enabled();
         contentHash = from.encoded().contentHash();
         status = from.status();
+        override = from.overriddenStatus();
         isEphemeral = mapped.ephemeral();
         json = Json.write(out -> {
             out.writeStartObject();
@@ -77,6 +79,7 @@ final class RenderedHost {
     boolean isOf(LiveInstance instance) {
         return contentHash == instance.encoded().contentHash()
                 && status == instance.status()
+                && override == instance.overriddenStatus()
                 && isEphemeral != instance.kind().isPersistent();
     }
 
