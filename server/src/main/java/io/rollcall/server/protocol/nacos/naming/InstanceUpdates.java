@@ -96,9 +96,9 @@ public final class InstanceUpdates {
 
     /** Makes an ephemeral instance healthy that has just sent a beat. */
     public CompletableFuture<?> heal(Service service, LiveInstance beating, Caller caller) {
-        boolean isUnhealthy = beating.encoded().status() != InstanceStatus.UP
+        boolean isUnhealthy = report(beating) != InstanceStatus.UP
                 && !beating.kind().isPersistent()
-                && InstanceMapping.stated(beating.encoded().instance(), true)
+                && InstanceMapping.stated(reported(beating), true)
                         .filter(stated -> !stated.healthy())
                         .isPresent();
         return isUnhealthy
@@ -115,15 +115,26 @@ public final class InstanceUpdates {
         }
     }
 
+    private static Instance reported(LiveInstance held) {
+        return StatusState.unmarked(held.encoded().instance()).withStatus(report(held));
+    }
+
+    /** Each beat asks, so an instance without an override is not searched for the mark. */
+    private static InstanceStatus report(LiveInstance held) {
+        InstanceStatus stated = held.encoded().status();
+        return held.overriddenStatus() == InstanceStatus.UNKNOWN
+                ? stated
+                : StatusState.markOf(held.encoded())
+                        .filter(report -> report != InstanceStatus.UNKNOWN)
+                        .orElse(stated);
+    }
+
     private @Nullable Found find(InstanceKey key) {
         LiveInstance held = naming.registry().registered(key);
         if (held == null) {
             return null;
         }
-        Instance instance = StatusState.unmarked(held.encoded().instance())
-                .withStatus(StatusState.markOf(held.encoded())
-                        .filter(report -> report != InstanceStatus.UNKNOWN)
-                        .orElse(held.encoded().status()));
+        Instance instance = reported(held);
         return InstanceMapping.stated(instance, !held.kind().isPersistent())
                 .filter(stated -> stated.id().equals(key.id()))
                 .map(stated -> new Found(held, instance, stated))
