@@ -200,7 +200,7 @@ final class StatusModel {
 
     /** A beat makes an instance healthy, unless an override has done so. */
     void nacosBeat() {
-        if (!isHealthy && !UP.equals(replacement) && !OUT.equals(replacement)) {
+        if (!isHealthy) {
             nacosHealthy(true);
         }
     }
