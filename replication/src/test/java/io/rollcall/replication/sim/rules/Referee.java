@@ -136,7 +136,7 @@ public final class Referee {
     public void feedsTellAll() {
         for (NodeLife life : lives()) {
             for (FleetClient client : fleet) {
-                LiveInstance shown = life.replica().get(client.key());
+                LiveInstance shown = life.replica().own(client.key());
                 LiveInstance told = life.told().get(client.key());
                 boolean same = shown == null
                         ? told == null
