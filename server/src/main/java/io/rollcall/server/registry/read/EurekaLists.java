@@ -2,8 +2,10 @@ package io.rollcall.server.registry.read;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.Grant;
@@ -224,7 +226,7 @@ public final class EurekaLists {
     /** Renders the answer for one instance, with its latest renewal. */
     public byte[] instance(LiveInstance held, Rendering.Format format) {
         return format == Rendering.Format.XML
-                ? EurekaXml.instance(instances.decode(DataCenterCorrection.of(held)))
+                ? EurekaXml.instance(instances.decode(outgoing(held)))
                 : new JsonBytes(1_500)
                         .add("{\"instance\":")
                         .add(entity(held))
@@ -235,8 +237,16 @@ public final class EurekaLists {
     /** Renders one instance as a JSON object without a wrapper, for the items of a batch. */
     public byte[] entity(LiveInstance held) {
         JsonBytes json = new JsonBytes(1_500);
-        instances.write(json, DataCenterCorrection.of(held));
+        instances.write(json, outgoing(held));
         return json.toArray();
+    }
+
+    /** Eureka servers get registered instances, which no view has corrected or freed from the mark of their report. */
+    private static LiveInstance outgoing(LiveInstance held) {
+        return StatusState.markOf(held.encoded()).isPresent()
+                ? held.withEncoded(
+                        EncodedInstance.of(StatusState.unmarked(held.encoded().instance())))
+                : DataCenterCorrection.of(held);
     }
 
     /** All status overrides as a JSON object from instance id to status. */
