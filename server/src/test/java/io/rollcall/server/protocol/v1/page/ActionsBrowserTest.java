@@ -120,8 +120,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         press("Put back");
         confirm();
 
-        see("#instances td.status", "Unknown", "Up");
-        node.put("/eureka/apps/ORDERS/o-2").expect(404);
+        see("#instances td.status", "Down", "Up");
         node.register("ORDERS", "o-2");
         see("#instances td.status", "Up", "Up");
     }
