@@ -60,7 +60,7 @@ class ValuesUpgradeIT {
     @Test
     void the_values_of_both_modes_survive_an_upgrade_from_the_fourth_release_and_a_rollback() {
         try (ProcessCluster cluster = new ProcessCluster(folder)) {
-            cluster.nodes.forEach(node -> node.of(RollcallJar.FOURTH));
+            cluster.persistent().of(RollcallJar.FOURTH);
             cluster.start();
             register(cluster.a, "first");
             registerEntry(cluster.a);
