@@ -82,7 +82,7 @@ public record RegistryCore(
             Config config, NodeId self, Inputs env, Predicate<Sender> trust, BooleanSupplier mayBeRead) {
         HeapBudget budget = new HeapBudget(env.heapBytes);
         ViewPublisher publisher = new ViewPublisher(env.nanos, config.get(Keys.DELTA_RETENTION), budget);
-        ComposedViews views = ComposedViews.attach(publisher, config.get(Keys.FALLBACK));
+        ComposedViews views = ComposedViews.attach(publisher, config.fallbacks());
         InstanceHistory history = new InstanceHistory(env.wall, budget.capacity(Share.HISTORY));
         budget.report(Share.HISTORY, history::bytes);
         PersistentEntries entries = new PersistentEntries(publisher, env.entryLoop, history);

@@ -112,6 +112,11 @@ public final class Config {
         return this;
     }
 
+    /** The rules of {@code fallback} with the exceptions of {@code fallback-except}. */
+    public Fallbacks fallbacks() {
+        return get(Keys.FALLBACK).except(get(Keys.FALLBACK_EXCEPT));
+    }
+
     /** Whether only this machine can reach the node. */
     public boolean isLoopback() {
         return bindAddress().isLoopbackAddress();
@@ -173,7 +178,7 @@ public final class Config {
         } else if (setting.value() instanceof CheckRules) {
             text = CheckRules.masked(text);
         } else if (text.contains("//")) {
-            text = key.kind() == Key.Kind.SEMICOLONS
+            text = key.kind().hasNamedParts()
                     ? WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(AddressForm.masked(word.group())))
                     : AddressForm.masked(text);
         }

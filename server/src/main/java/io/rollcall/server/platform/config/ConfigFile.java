@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the configuration file: YAML, or lines of the form {@code key=value}. */
 final class ConfigFile {
@@ -24,13 +28,51 @@ final class ConfigFile {
         String source = "file " + path;
         try {
             String text = TextFile.read(path, MAX_BYTES).text();
-            return PropertiesFile.isOne(text)
-                    ? PropertiesFile.read(keys, text, source)
-                    : YamlFile.read(keys, text, source, warnings);
+            return withJoinedEntries(
+                    keys,
+                    PropertiesFile.isOne(text)
+                            ? PropertiesFile.read(keys, text, source)
+                            : YamlFile.read(keys, text, source, warnings),
+                    source);
         } catch (NoSuchFileException missing) {
             throw new InvalidConfigException(source + " does not exist; --config or ROLLCALL_CONFIG names it");
         } catch (IOException unreadable) {
             throw new InvalidConfigException(source + " cannot be read: " + TextFile.reason(unreadable));
         }
+    }
+
+    /** Joins {@code remotes.west} and {@code remotes.west.group} into the value of {@code remotes}, in the file's order. */
+    private static Map<String, RawValue> withJoinedEntries(KeyTable keys, Map<String, RawValue> found, String source) {
+        Map<String, RawValue> joined = new LinkedHashMap<>();
+        Map<String, Map<String, String>> entriesByKey = new LinkedHashMap<>();
+        found.forEach((name, given) -> {
+            Key<?> owner = keys.ownerOf(name).orElse(null);
+            if (owner == null) {
+                joined.put(name, given);
+                return;
+            }
+            if (found.containsKey(owner.name())) {
+                throw new InvalidConfigException(owner.name() + " (from " + source
+                        + ") is given twice: as a whole, and as " + name + "; write all its entries in one form");
+            }
+            String[] path = name.substring(owner.name().length() + 1).split("\\.", 2);
+            String words = path.length == 1 ? given.withoutComment() : option(path[1], given.withoutComment());
+            entriesByKey
+                    .computeIfAbsent(owner.name(), key -> new LinkedHashMap<>())
+                    .merge(path[0], words, (earlier, more) -> earlier + " " + more);
+        });
+        entriesByKey.forEach((key, entries) -> {
+            StringJoiner text = new StringJoiner(";");
+            entries.forEach((name, words) -> text.add(name + ": " + words));
+            joined.put(key, RawValue.of(text.toString(), source));
+        });
+        return joined;
+    }
+
+    /** Returns {@code name=value} for each of the comma-separated values. */
+    static String option(String name, String values) {
+        return Stream.of(values.split(",", -1))
+                .map(value -> name + "=" + value.strip())
+                .collect(Collectors.joining(" "));
     }
 }

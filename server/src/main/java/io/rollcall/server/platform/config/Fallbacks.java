@@ -1,19 +1,21 @@
 package io.rollcall.server.platform.config;
 
+import io.rollcall.client.settings.ApplicationPattern;
 import io.rollcall.client.wire.Namespace;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The value of {@code fallback}: where namespaces borrow applications. The first rule that matches applies. Immutable. */
 public final class Fallbacks {
-    public static final Fallbacks NONE = new Fallbacks(List.of());
+    public static final Fallbacks NONE = new Fallbacks(List.of(), List.of());
 
     private final List<Rule> rules;
-    private final Set<Namespace> lenders = new HashSet<>();
+    private final List<String> exceptions;
+    private final Set<Namespace> lenders = new TreeSet<>();
 
     /** @param pattern a namespace in lower case, or the start of one and an asterisk */
     private record Rule(String pattern, List<Namespace> lenders) {
@@ -24,13 +26,14 @@ public final class Fallbacks {
         }
     }
 
-    private Fallbacks(List<Rule> rules) {
+    private Fallbacks(List<Rule> rules, List<String> exceptions) {
+        this.exceptions = List.copyOf(exceptions);
         this.rules = List.copyOf(rules);
         rules.forEach(rule -> lenders.addAll(rule.lenders));
     }
 
     /**
-     * Parses rules such as {@code public=west north; dev-*=dev}.
+     * Parses rules such as {@code public=west north; dev-*=dev}. A mapping in a file has colons in place of {@code =}.
      *
      * @throws IllegalArgumentException with the wrong part
      */
@@ -49,11 +52,24 @@ public final class Fallbacks {
             }
             rules.add(rule);
         }
-        return new Fallbacks(rules);
+        return new Fallbacks(rules, List.of());
+    }
+
+    /** Parses {@code fallback-except}. Blanks and semicolons separate too, as they do in {@code fallback}. */
+    static List<String> patterns(String text) {
+        return ApplicationPattern.list(text.replaceAll("[\\s,;]+", " ").strip().replace(' ', ','));
+    }
+
+    /** @param patterns of the applications that no namespace borrows, in upper case; see {@link Namespace#matches} */
+    public Fallbacks except(List<String> patterns) {
+        return new Fallbacks(rules, patterns);
     }
 
     private static Rule rule(String text) {
-        String[] sides = text.split("=", 2);
+        if (text.startsWith("except:")) {
+            throw new IllegalArgumentException("exceptions have their own key, fallback-except");
+        }
+        String[] sides = text.split("[=:]", 2);
         if (sides.length < 2 || sides[1].isBlank()) {
             throw new IllegalArgumentException("'" + text + "' names no fallback");
         }
@@ -90,6 +106,28 @@ public final class Fallbacks {
             }
         }
         return List.of();
+    }
+
+    /**
+     * Whether a namespace must not borrow an application.
+     *
+     * @param application in upper case; a prefix of any namespace is ignored
+     */
+    public boolean excepts(Namespace borrower, String application) {
+        if (exceptions.isEmpty()) {
+            return false;
+        }
+        String stored = borrower.stored(Namespace.shown(application));
+        return exceptions.stream().anyMatch(pattern -> Namespace.matches(pattern, stored));
+    }
+
+    public boolean hasExceptions() {
+        return !exceptions.isEmpty();
+    }
+
+    /** All fallbacks that the rules name, sorted. */
+    public List<Namespace> lenders() {
+        return List.copyOf(lenders);
     }
 
     /** Whether a rule names this namespace as a fallback. */

@@ -37,7 +37,9 @@ public record Key<T>(
         /** The same, where a part may name a file. */
         PEERS(","),
         /** Text with semicolons between its parts, or a YAML list. Each part may also be a name and a value. */
-        SEMICOLONS(";");
+        SEMICOLONS(";"),
+        /** The same, where each part is a name with words. A file may give them as a list, a mapping or dotted keys. */
+        ENTRIES(";");
 
         final String separator;
 
@@ -47,6 +49,10 @@ public record Key<T>(
 
         boolean isList() {
             return !separator.isEmpty();
+        }
+
+        boolean hasNamedParts() {
+            return this == SEMICOLONS || this == ENTRIES;
         }
 
         boolean isText() {

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.config;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,5 +38,14 @@ public record KeyTable(List<Key<?>> all) {
     @Nullable
     Key<?> find(String name) {
         return all.stream().filter(key -> key.name().equals(name)).findFirst().orElse(null);
+    }
+
+    /** The key of which a name such as {@code remotes.west} sets one entry. {@code remotes.poll} is a misspelled key. */
+    Optional<Key<?>> ownerOf(String name) {
+        return all.stream()
+                .filter(key -> key.kind() == Key.Kind.ENTRIES
+                        && name.startsWith(key.name() + ".")
+                        && find(name.replace('.', '-')) == null)
+                .findFirst();
     }
 }

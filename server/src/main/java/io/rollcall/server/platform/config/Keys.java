@@ -141,8 +141,15 @@ public final class Keys {
             "",
             "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
             "Where a namespace borrows each application that has no instance of its own that is UP.",
-            Key.Kind.SEMICOLONS,
+            Key.Kind.ENTRIES,
             Fallbacks::parse));
+    public static final Key<List<String>> FALLBACK_EXCEPT = add(new Key<>(
+            "fallback-except",
+            "",
+            PERSISTENT_APPLICATIONS.allowed(),
+            "Applications that are never borrowed from a fallback, such as databases.",
+            Fallbacks::patterns,
+            Key.Kind.COMMAS));
     public static final Key<List<Member>> RAFT_MEMBERS = add(Key.parts(
             "raft.members",
             "",

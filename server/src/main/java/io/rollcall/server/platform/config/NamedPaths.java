@@ -30,7 +30,7 @@ final class NamedPaths {
     static String map(Key<?> key, String text, UnaryOperator<String> replace) {
         return switch (key.kind()) {
             case FILE, DIRECTORY -> text.isBlank() ? text : replace.apply(text);
-            case PEERS, SEMICOLONS ->
+            case PEERS, SEMICOLONS, ENTRIES ->
                 (key.kind() == Key.Kind.PEERS ? PEER_FILE : OPTION_FILE)
                         .matcher(text)
                         .replaceAll(entry -> Matcher.quoteReplacement(entry.group(1) + replace.apply(entry.group(2))));

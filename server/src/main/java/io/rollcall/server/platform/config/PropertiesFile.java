@@ -2,17 +2,17 @@ package io.rollcall.server.platform.config;
 
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Reads a configuration file in the format of {@link Properties}: lines of the form {@code key=value}. */
 final class PropertiesFile {
     private static final Pattern COMMENT = Pattern.compile("\\s*([#!].*)?");
-    private static final Pattern ENTRY = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9._-]*\\s*=.*");
+    private static final Pattern ENTRY = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9.*_-]*\\s*=.*");
 
     /** A single backslash that {@link Properties} would silently drop, as in {@code C:\rollcall}. */
     private static final Pattern LOST_BACKSLASH =
@@ -24,11 +24,15 @@ final class PropertiesFile {
     private static final class Entries extends Properties {
         private static final long serialVersionUID = 1L;
 
+        /** In the order of the file, which decides between the rules of {@code fallback}. */
+        private final transient List<String> names = new ArrayList<>();
+
         @Override
         public synchronized Object put(Object key, Object value) {
             if (containsKey(key)) {
                 throw new IllegalArgumentException(String.valueOf(key));
             }
+            names.add(String.valueOf(key));
             return String.valueOf(super.put(key, value));
         }
     }
@@ -59,7 +63,7 @@ final class PropertiesFile {
             throw new InvalidConfigException(twice.getMessage() + " (from " + source + ") is given twice");
         }
         Map<String, RawValue> found = new LinkedHashMap<>();
-        for (String name : new TreeSet<>(entries.stringPropertyNames())) {
+        for (String name : entries.names) {
             // Java would keep blanks and quotes around a value, which are never intended.
             RawValue typed = RawValue.typed(entries.getProperty(name, ""), source);
             String value = String.valueOf(typed.text());

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +75,8 @@ final class YamlFile {
             JsonToken value = parser.nextToken();
             if (key != null && key.kind().isList() && value.isStructStart()) {
                 put(name, RawValue.of(String.join(key.kind().separator, items(key)), source));
+            } else if (keys.ownerOf(name).isPresent()) {
+                put(name, RawValue.of(words(), source));
             } else if (value == JsonToken.START_OBJECT) {
                 mapping(name + ".");
             } else if (value == JsonToken.START_ARRAY && key == null) {
@@ -87,7 +91,7 @@ final class YamlFile {
     }
 
     private void scalar(String name, @Nullable Key<?> key) throws IOException {
-        RawValue value = scalar();
+        RawValue value = scalar(key);
         boolean group =
                 key == null && keys.all().stream().anyMatch(each -> each.name().startsWith(name + "."));
         if (value.text() == null && group) {
@@ -104,8 +108,13 @@ final class YamlFile {
     }
 
     /** Returns the characters in the file, and the number or boolean that YAML reads, in its normal form. */
-    private RawValue scalar() throws IOException {
+    private RawValue scalar(@Nullable Key<?> key) throws IOException {
         String text = String.valueOf(parser.getText());
+        // Without its asterisk, the pattern would let a database fail over.
+        if (parser.isCurrentAlias() && Keys.FALLBACK_EXCEPT.equals(key)) {
+            throw new InvalidConfigException(
+                    "fallback-except (from " + source + "): YAML reads *" + text + " as an alias; put it into quotes");
+        }
         if (parser.isCurrentAlias()) {
             warnings.add(source + " has the alias *" + text + " at line "
                     + parser.currentTokenLocation().getLineNr()
@@ -138,18 +147,41 @@ final class YamlFile {
                 name = parser.currentName() + ": ";
                 next = parser.nextToken();
             }
-            if (next == JsonToken.START_OBJECT && !fields && key.kind() == Key.Kind.SEMICOLONS) {
+            if (next == JsonToken.START_OBJECT && !fields && key.kind().hasNamedParts()) {
                 items.addAll(items(key));
-            } else if (next.isStructStart() || (fields && key.kind() != Key.Kind.SEMICOLONS)) {
+            } else if (next.isStructStart() && fields && key.kind() == Key.Kind.ENTRIES) {
+                items.add(name + words());
+            } else if (next.isStructStart() || (fields && !key.kind().hasNamedParts())) {
                 throw new InvalidConfigException(key.name() + " (from " + source
                         + ") has an item that is no plain text; put it into quotes if it has a colon and a blank");
             } else {
-                String written = scalar().text();
+                String written = scalar(key).text();
                 if (written != null) {
                     items.add(name + written);
+                } else if (fields) {
+                    warnings.add(key.name() + " (from " + source + ") ignores " + name
+                            + "it has no value; check the indentation");
                 }
             }
         }
         return items;
+    }
+
+    /** Returns the value of one entry as its words. The fields of a mapping become options. */
+    private String words() throws IOException {
+        if (!parser.currentToken().isStructStart()) {
+            return Objects.requireNonNullElse(scalar(null).text(), "");
+        }
+        StringJoiner words = new StringJoiner(", ");
+        for (JsonToken next = parser.nextToken(); !next.isStructEnd(); next = parser.nextToken()) {
+            if (next == JsonToken.FIELD_NAME) {
+                String option = parser.currentName();
+                parser.nextToken();
+                words.add(ConfigFile.option(option, words()));
+            } else {
+                words.add(words());
+            }
+        }
+        return words.toString();
     }
 }

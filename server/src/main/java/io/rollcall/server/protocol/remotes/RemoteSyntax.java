@@ -24,6 +24,9 @@ final class RemoteSyntax {
     private static final Pattern ENTRY = Pattern.compile("(?s)([\\w-]+)\\s*(?:=|:(?!//))\\s*(.*)");
     private static final Pattern OPTION = Pattern.compile("(?i)(credentials-file|trusted-file|namespace|group)=(.+)");
 
+    /** A mapping in a file needs a name for its URLs. */
+    private static final Pattern URL = Pattern.compile("(?i)(?:urls?=)?(https?://.*)");
+
     private RemoteSyntax() {}
 
     /** Throws {@link IllegalArgumentException} with the name or number of the wrong entry. */
@@ -68,6 +71,7 @@ final class RemoteSyntax {
             }
             number++;
             Matcher option = OPTION.matcher(word);
+            Matcher url = URL.matcher(word);
             if (option.matches()) {
                 String key = option.group(1).toLowerCase(Locale.ROOT);
                 if (key.equals("group")) {
@@ -75,8 +79,8 @@ final class RemoteSyntax {
                 } else if (options.put(key, option.group(2)) != null) {
                     throw new IllegalArgumentException(key + " is given twice");
                 }
-            } else if (word.matches("(?i)https?://.*")) {
-                servers.add(server(word));
+            } else if (url.matches()) {
+                servers.add(server(url.group(1)));
             } else {
                 throw new IllegalArgumentException(
                         "word " + number + " is neither an option nor a URL with http:// or https://");

@@ -20,7 +20,7 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
             "",
             RemoteSyntax.FORM,
             "Rollcall clusters, Eureka servers and Nacos servers that appear here as read-only namespaces. See docs/regions.md.",
-            Key.Kind.SEMICOLONS,
+            Key.Kind.ENTRIES,
             RemoteSyntax::parse);
 
     static final Key<Duration> KEEP = Key.duration(
