@@ -20,6 +20,7 @@ import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
+import io.rollcall.server.protocol.ClusterHolds;
 import io.rollcall.server.protocol.ClusterReport;
 import io.rollcall.server.protocol.Feature;
 import io.rollcall.server.protocol.NodeContext;
@@ -70,6 +71,8 @@ public final class Node implements NodeContext, AutoCloseable {
 
     private final Peers peers;
     private final RestartGrace grace;
+    private final ClusterHolds holds;
+    private final boolean hasFallbacks;
     private final Restart restart;
     private final Referral referral;
     private final Readiness readiness;
@@ -140,6 +143,11 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
+        holds = new ClusterHolds(core);
+        hasFallbacks = !config.get(Keys.FALLBACK).isEmpty();
+        if (hasFallbacks) {
+            holds.follow(held -> core.views().setHeld(held.all()));
+        }
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -166,6 +174,7 @@ public final class Node implements NodeContext, AutoCloseable {
             // The first tick sets the start time, so that the start does not count as a pause of the process.
             core.replica().tick();
             clock.after(TICK, this::tick);
+            holds.start(this);
             restart.start();
             // Only now: if another process has this address, a second node must not speak to peers under the same name.
             for (int i = 0; i < parts.size(); i++) {
@@ -295,6 +304,11 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
+    public ClusterHolds holds() {
+        return holds;
+    }
+
+    @Override
     public Optional<String> lastListWarning() {
         return restart.listWarning();
     }
@@ -307,7 +321,9 @@ public final class Node implements NodeContext, AutoCloseable {
                 return false;
             }
         }
-        return !core.replica().shortfall().isSinceFirstSync() && persistence.mayBeRead();
+        return !core.replica().shortfall().isSinceFirstSync()
+                && persistence.mayBeRead()
+                && (!hasFallbacks || holds.isKnown());
     }
 
     /** Returns the part of a feature that is on, for example to ask for its port. */

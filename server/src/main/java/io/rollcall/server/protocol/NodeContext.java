@@ -45,6 +45,8 @@ public interface NodeContext extends NodeState {
     /** The time after a restart in which the node must not report an application as missing. */
     RestartGrace grace();
 
+    ClusterHolds holds();
+
     /** Why the node cannot write its last list; empty if it can, or keeps none. */
     Optional<String> lastListWarning();
 

@@ -9,7 +9,6 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import java.io.PrintWriter;
-import java.time.Duration;
 import picocli.CommandLine.Command;
 
 @Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
@@ -29,10 +28,7 @@ public final class GetCommand extends InstanceCommand {
         out.println(instance.name());
         line(out, "status", PrintedText.status(facts.document().status()) + whose(facts));
         line(out, "address", address(facts.listed()));
-        line(
-                out,
-                "registered",
-                Words.time(Duration.between(facts.registeredAt(), console.wall().instant())) + " ago");
+        line(out, "registered", facts.registeredWhen(console.wall().instant()));
         line(out, "lease", lease(facts));
         facts.check().ifPresent(says -> line(out, "check", says));
         facts.listed().metadata().forEach((key, value) -> line(out, "metadata", Words.printable(key + "=" + value)));

@@ -45,7 +45,7 @@ record ApplicationReport(String app, String scope, List<Findings> nodes, List<St
             ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
             Optional<String> origin =
                     listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
-            story.addAll(Borrowed.story(node.namespace().stored(app), origin, cluster));
+            story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
             story.addAll(InstanceStory.ofMemory(history, now));
             String name = Words.printable(cluster.node());
             return new Findings(name, listed.map(List::size).orElse(0), history, story);

@@ -7,10 +7,12 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
+import io.rollcall.server.registry.compose.Ranking;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -97,5 +99,11 @@ public final class WhyCommand extends NodeCommand {
             }
             return null;
         }
+    }
+
+    /** Empty if the namespace has no fallback, or the node has an earlier release. */
+    static Optional<Ranking> ranking(NodeClient node, String app) {
+        return node.find("GET", "applications/" + NodeClient.path(app) + "/ranking")
+                .map(found -> node.as(Ranking.class, found));
     }
 }

@@ -45,6 +45,7 @@ record WhyReport(
         story.addAll(Borrowed.story(
                 node.namespace().stored(instance.key().app()),
                 facts.flatMap(known -> Borrowed.origin(known.listed())),
+                WhyCommand.ranking(node, instance.key().app()),
                 cluster));
         story.addAll(InstanceStory.ofMemory(history, now));
         KnownNames names = new KnownNames(node);

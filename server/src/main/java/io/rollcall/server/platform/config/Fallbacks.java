@@ -114,15 +114,21 @@ public final class Fallbacks {
      * @param application in upper case; a prefix of any namespace is ignored
      */
     public boolean excepts(Namespace borrower, String application) {
-        if (exceptions.isEmpty()) {
-            return false;
-        }
-        String stored = borrower.stored(Namespace.shown(application));
-        return exceptions.stream().anyMatch(pattern -> Namespace.matches(pattern, stored));
+        return exceptions(borrower).stream()
+                .anyMatch(pattern -> ApplicationPattern.matches(pattern, Namespace.shown(application)));
     }
 
-    public boolean hasExceptions() {
-        return !exceptions.isEmpty();
+    /** The patterns of the applications that a namespace must not borrow, without their part for the namespace. */
+    public List<String> exceptions(Namespace borrower) {
+        if (exceptions.isEmpty()) {
+            return exceptions;
+        }
+        String name = borrower.name().toUpperCase(Locale.ROOT);
+        return exceptions.stream()
+                .filter(pattern -> !pattern.contains("/")
+                        || ApplicationPattern.matches(pattern.substring(0, pattern.indexOf('/')), name))
+                .map(Namespace::shown)
+                .toList();
     }
 
     /** All fallbacks that the rules name, sorted. */

@@ -68,7 +68,6 @@ public final class NacosPart implements Feature.Part {
     /** Apart from the pushes, so that no renewal waits for one. */
     private final Loop leaseLoop;
 
-    private final UnhealthyInstances unhealthy;
     private final PushHub hub;
     private final ConnectionLeases leases;
     private final GrpcSessions sessions;
@@ -97,11 +96,12 @@ public final class NacosPart implements Feature.Part {
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming =
                 new Naming(node.registry(), node.reader(), environment.wall(), access == null ? null : access.audit());
-        unhealthy = new UnhealthyInstances(node.registry(), node.reader(), pushLoop);
+        UnhealthyInstances unhealthy = new UnhealthyInstances(node.registry(), node.reader());
         ServiceListings listings = new ServiceListings(
                 node.reader(), environment.wall(), node.budget(), node.grace()::isOver, unhealthy::of);
         Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
+        node.holds().follow(held -> unhealthy.update(held, hub::changed));
         leases = new ConnectionLeases(naming, memory, leaseLoop);
         sessions = new GrpcSessions(
                 config,
@@ -153,8 +153,7 @@ public final class NacosPart implements Feature.Part {
         InetAddress bind = InetAddress.getByName(node.config().get(Keys.BIND));
         udp.start(bind, network);
         listen(bind, network);
-        unhealthy.start(node.peers());
-        every(pushLoop, Duration.ofSeconds(1), () -> unhealthy.tick(hub::changed));
+
         every(pushLoop, Duration.ofSeconds(1), hub::tick);
         every(leaseLoop, GrpcSessions.TICK, sessions::tick);
         every(leaseLoop, ClientMoves.TICK, ClientMoves.start(sessions, node::mayBeRead, node.peers())::tick);

@@ -13,12 +13,12 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.protocol.RemoteReport;
 import io.rollcall.server.protocol.RemoteReport.State;
+import io.rollcall.server.registry.compose.RemoteNamespace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +32,9 @@ final class RemoteLink implements ObservedTransport.Observer {
     private static final Logger log = LoggerFactory.getLogger(RemoteLink.class);
 
     private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** A copy keeps its rank for this long after a failure, so that one failed poll causes no switch. */
+    static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** Pause after a copy did not fit, because each try reads the whole remote. */
     static final Duration ROOM_RETRY = Duration.ofSeconds(30);
@@ -48,8 +51,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     private final Loop loop;
     private final Copy copy;
 
-    /** Whether instances of this cluster use the namespace, which hides the copy. */
-    private final BooleanSupplier isOccupied;
+    private final RemoteNamespace namespace;
 
     /** Why each server failed last, by URL, until the remote is read again. */
     private final Map<String, String> failures = new ConcurrentSkipListMap<>();
@@ -69,6 +71,11 @@ final class RemoteLink implements ObservedTransport.Observer {
     private @Nullable Long lostNanos;
     private boolean isFailureLogged;
 
+    /** The failed requests since the last reading, and the time of the first one. */
+    private int failedRequests;
+
+    private long failingSinceNanos;
+
     /**
      * @param keep how long the copy of an unreadable remote stays
      * @param heapBytes what the copy may take now
@@ -81,8 +88,8 @@ final class RemoteLink implements ObservedTransport.Observer {
             Environment environment,
             Loop loop,
             Copy copy,
-            BooleanSupplier isOccupied) {
-        this.isOccupied = isOccupied;
+            RemoteNamespace namespace) {
+        this.namespace = namespace;
         this.access = access;
         this.limits = limits;
         this.environment = environment;
@@ -166,6 +173,11 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     @Override
     public void failed(ServerAddress server, RegistryReply reply) {
+        if (!hasFailedSinceRead()) {
+            failedRequests = 0;
+            failingSinceNanos = loop.nanos();
+        }
+        failedRequests++;
         lostNanos = loop.nanos();
         failures.put(server.toString(), access.explain(server, reply));
     }
@@ -201,7 +213,15 @@ final class RemoteLink implements ObservedTransport.Observer {
         } else if (!hasFailedSinceRead()) {
             failures.clear();
         }
+        namespace.setStale(isLost());
         logChange(report());
+    }
+
+    /** One poll can fail at each server. */
+    private boolean isLost() {
+        return hasFailedSinceRead()
+                && failedRequests > access.servers().size()
+                && loop.nanos() - failingSinceNanos >= PATIENCE.toNanos();
     }
 
     private boolean hasFailedSinceRead() {
@@ -251,7 +271,7 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     RemoteReport report() {
         RegistryClient current = client;
-        boolean isHidden = isOccupied.getAsBoolean();
+        boolean isHidden = namespace.isOccupied();
         String failure = isHidden ? "a namespace with instances has its name; give the remote another one" : noRoom;
         State state;
         if (failure != null) {

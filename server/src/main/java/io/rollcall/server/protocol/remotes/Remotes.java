@@ -34,7 +34,7 @@ record Remotes(List<RemoteLink> links) implements Feature.Part {
             Loop loop = node.environment().loop("remote-" + remote.name());
             Copy copy = new Copy(loop, updates -> updates.forEach(each -> show(namespace, each)));
             node.budget().report(Share.COPIES, copy::bytes);
-            links.add(new RemoteLink(access, limits, node.environment(), loop, copy, namespace::isOccupied));
+            links.add(new RemoteLink(access, limits, node.environment(), loop, copy, namespace));
         }
         return new Remotes(List.copyOf(links));
     }

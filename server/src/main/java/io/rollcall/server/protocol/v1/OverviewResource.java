@@ -57,6 +57,15 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
         });
     }
 
+    @GET
+    @Path("{app}/ranking")
+    @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
+    public Response ranking(@Context Namespace namespace, @PathParam("app") String app) {
+        return Documents.response(reader.ranking(namespace, app)
+                .orElseThrow(() -> new ProblemException(
+                        404, "No fallback", "the setting 'fallback' has no rule for namespace " + namespace)));
+    }
+
     /** The instances of an application that came and went lately, in the form of {@link HistoryResource}. */
     @GET
     @Path("{app}/history")

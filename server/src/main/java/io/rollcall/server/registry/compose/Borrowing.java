@@ -1,178 +1,138 @@
 package io.rollcall.server.registry.compose;
 
+import io.rollcall.client.model.Destination;
+import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
-import io.rollcall.server.registry.view.RecentChanges;
-import io.rollcall.server.registry.view.RegistryView;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses for each application between a namespace's own instances and those of its fallbacks.
+ * Chooses between the own instances of one application and those of the fallbacks, by their {@link Rank}. No other class
+ * makes this choice. It depends only on the components, so equal records give the same choice on every node.
  *
- * <p>The <i>offer</i> of a list of fallbacks has each application from the first one that has it UP. All namespaces with
- * that list share the offer, and one without instances shows it as it is. Another one replaces only its own applications
- * in it. A borrowed instance therefore keeps the stored key of its origin, which no answer shows.
- *
- * <p>A view is composed when it is read, from immutable views. Thread-safe: two threads may compose the same one.
+ * @param name without the namespace
+ * @param fallbacks those that have the application, in the order of the rule
+ * @param served the names and virtual addresses of these fallbacks that a living own instance of any application serves
  */
-@SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
-final class Borrowing {
-    /** A removal that a switch causes. It shares its statement with the instance that is no longer chosen. */
-    private static final int REMOVAL_BYTES = 64;
-
-    private final Function<Namespace, RegistryView> lent;
-    private final HeapBudget budget;
-
-    /** The heap of such removals in all kept views. */
-    private final AtomicLong removalBytes = new AtomicLong();
-
-    private final Map<List<Namespace>, Composed> offers = new ConcurrentHashMap<>();
-    private final Map<Namespace, Composed> borrowers = new ConcurrentHashMap<>();
-
-    private record Composed(RegistryView first, RegistryView second, RegistryView view, long bytes) {
-        boolean isOf(RegistryView nowFirst, RegistryView nowSecond) {
-            return first == nowFirst && second == nowSecond;
-        }
-    }
-
-    /** @param lent the current instances of a fallback, marked with their origin */
-    Borrowing(Function<Namespace, RegistryView> lent, HeapBudget budget) {
-        this.lent = lent;
-        this.budget = budget;
-        budget.report(Share.DELTAS, removalBytes::get);
-    }
-
-    RegistryView view(Namespace borrower, RegistryView own, List<Namespace> fallbacks) {
-        RegistryView offer = offer(fallbacks);
-        return own == RegistryView.EMPTY ? offer : composed(borrowers, borrower, own, offer, true);
-    }
-
-    private RegistryView offer(List<Namespace> fallbacks) {
-        if (fallbacks.isEmpty()) {
-            return RegistryView.EMPTY;
-        }
-        RegistryView later = offer(fallbacks.subList(1, fallbacks.size()));
-        return composed(offers, fallbacks, lent.apply(fallbacks.get(0)), later, false);
-    }
-
-    private <K> RegistryView composed(
-            Map<K, Composed> cache, K key, RegistryView first, RegistryView second, boolean isOwn) {
-        Composed known = cache.get(key);
-        if (known == null || !known.isOf(first, second)) {
-            long room = budget.room(Share.DELTAS) + (known == null ? 0 : known.bytes);
-            known = compose(first, second, isOwn, known == null ? null : known.view, room);
-            Composed replaced = cache.put(key, known);
-            removalBytes.addAndGet(known.bytes - (replaced == null ? 0 : replaced.bytes));
-        }
-        return known.view;
-    }
-
-    /** Drops outdated views, which keep replaced instances in memory. Must be called regularly. */
-    void trim(Function<Namespace, RegistryView> own, Function<Namespace, List<Namespace>> fallbacks) {
-        List.copyOf(offers.keySet()).forEach(this::offer);
-        borrowers.forEach((borrower, kept) -> {
-            if (!kept.isOf(own.apply(borrower), offer(fallbacks.apply(borrower))) && borrowers.remove(borrower, kept)) {
-                removalBytes.addAndGet(-kept.bytes);
-            }
-        });
-    }
-
+record Borrowing(String name, @Nullable Source own, List<Source> fallbacks, Set<String> served, boolean isExcepted) {
     /**
-     * Lays {@code first} over an offer.
+     * The instances that callers get.
      *
-     * @param isOwn whether an application of {@code first} without an instance that is UP stays if the offer lacks it
-     * @param room bytes for the removals of switches. Without them, a client holds more instances than the delta's hash
-     *     code says, and reads the full list
+     * @param leftOut the ids that the chosen fallback has in addition
      */
-    private static Composed compose(
-            RegistryView first, RegistryView offer, boolean isOwn, @Nullable RegistryView previous, long room) {
-        Function<String, Boolean> isFirst = name -> {
-            ApplicationView application = first.applications().get(name);
-            return (application != null && application.hasUp())
-                    || (isOwn && offer.applications().get(name) == null);
-        };
-        Set<String> names = new HashSet<>(first.applications().names());
-        names.addAll(first.recent().gone().names());
-        ApplicationIndex chosen = offer.applications()
-                .replaced(
-                        names,
-                        (name, offered) ->
-                                isFirst.apply(name) ? first.applications().get(name) : offered);
-        // Cached lists stay valid if only an application changed that is not shown.
-        ApplicationIndex applications =
-                previous != null && previous.applications().hasSame(chosen) ? previous.applications() : chosen;
+    record Choice(Rank rank, @Nullable ApplicationView shown, Set<String> leftOut) {
+        static final Choice NOTHING = new Choice(Rank.NONE, null, Set.of());
 
-        Set<String> switched = new HashSet<>(first.flipped());
-        for (String name : offer.flipped()) {
-            ApplicationView application = first.applications().get(name);
-            if (application == null || !application.hasUp()) {
-                switched.add(name);
-            }
+        /** Whether callers of the other choice need more than the changes of one source to get this one. */
+        boolean isSwitchFrom(Choice other) {
+            return !storedName().equals(other.storedName()) || !leftOut.equals(other.leftOut);
         }
-        names.addAll(switched);
-        ApplicationIndex shown = offer.recent().shown().replaced(names, (name, offered) -> {
-            if (switched.contains(name)) {
-                return applications.get(name);
-            }
-            return isFirst.apply(name) ? first.recent().shown().get(name) : offered;
-        });
-        Map<String, ApplicationView> removals = new HashMap<>();
-        long bytes = 0;
-        for (String name : switched) {
-            ApplicationView displaced = displaced(name, applications.get(name), first, offer);
-            long more = displaced == null
-                    ? 0
-                    : (long) REMOVAL_BYTES * displaced.counts().total();
-            if (displaced != null && bytes + more <= room) {
-                removals.put(name, displaced);
-                bytes += more;
-            }
+
+        /** Empty if callers get nothing. */
+        String storedName() {
+            return shown == null ? "" : shown.name();
         }
-        ApplicationIndex gone = offer.recent().gone().replaced(names, (name, offered) -> {
-            if (switched.contains(name)) {
-                return removals.get(name);
-            }
-            return isFirst.apply(name) ? first.recent().gone().get(name) : offered;
-        });
-        RegistryView view = new RegistryView(
-                first.version() + offer.version(), applications, new RecentChanges(gone, shown), switched);
-        return new Composed(first, offer, view, bytes);
     }
 
-    /** The removals of all instances that a client may hold from before a switch, and that are not chosen now. */
-    private static @Nullable ApplicationView displaced(
-            String name, @Nullable ApplicationView chosen, RegistryView first, RegistryView offer) {
-        List<ApplicationView> sources = new ArrayList<>();
-        for (RegistryView view : List.of(first, offer)) {
-            for (ApplicationIndex index : List.of(view.recent().gone(), view.applications())) {
-                ApplicationView application = index.get(name);
-                if (application != null && application != chosen) {
-                    sources.add(application);
-                }
+    Choice choose() {
+        Choice best = own == null ? Choice.NOTHING : new Choice(ownRank(own), own.application(), Set.of());
+        for (Source fallback : fallbacks) {
+            if (isExcepted || best.rank.compareTo(Rank.CURRENT_FALLBACK) <= 0) {
+                break;
             }
+            Choice offered = offer(fallback);
+            best = offered.rank.compareTo(best.rank) < 0 ? offered : best;
         }
-        Map<String, LiveInstance> gone = new TreeMap<>();
-        for (ApplicationView source : sources) {
-            for (LiveInstance instance : source.instances()) {
-                if (chosen == null || chosen.get(instance.key().id()) == null) {
-                    gone.put(instance.key().id(), instance.deleted(instance.lastUpdatedMillis()));
-                }
-            }
+        return best;
+    }
+
+    private static Rank ownRank(Source own) {
+        if (own.hasLiving()) {
+            return Rank.OWN;
         }
-        return gone.isEmpty() ? null : ApplicationView.of(List.copyOf(gone.values()));
+        return own.application().hasUp() ? Rank.OWN_HELD : Rank.NONE;
+    }
+
+    private Choice offer(Source fallback) {
+        Set<String> leftOut = Stream.concat(servedHere(fallback), drainedHere(fallback))
+                .map(shown -> shown.key().id())
+                .collect(Collectors.toUnmodifiableSet());
+        ApplicationView rest = leftOut.isEmpty()
+                ? fallback.application()
+                : fallback.application().without(leftOut);
+        if (rest == null || !rest.hasUp()) {
+            return Choice.NOTHING;
+        }
+        boolean isCurrent = !fallback.isStale() && new Source(rest, fallback.held(), false).hasLiving();
+        return new Choice(isCurrent ? Rank.CURRENT_FALLBACK : Rank.STALE_FALLBACK, rest, leftOut);
+    }
+
+    private Stream<LiveInstance> servedHere(Source fallback) {
+        return served.isEmpty()
+                ? Stream.empty()
+                : fallback.application().instances().stream()
+                        .filter(shown -> served.contains(name)
+                                || fallback.aliasesOf(shown).anyMatch(served::contains));
+    }
+
+    /** A process can be in two registries, as after an import. Its drain must hold although the other one lists it as UP. */
+    private Stream<LiveInstance> drainedHere(Source fallback) {
+        Map<String, List<Destination>> drained = Stream.ofNullable(own)
+                .flatMap(source -> source.application().instances().stream())
+                .filter(shown -> shown.status() == InstanceStatus.OUT_OF_SERVICE
+                        || shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE)
+                .map(shown -> Destination.of(shown.encoded().instance()))
+                .collect(Collectors.groupingBy(Borrowing::addressAndPort));
+        if (drained.isEmpty()) {
+            return Stream.empty();
+        }
+        return fallback.application().instances().stream().filter(shown -> {
+            Destination theirs = Destination.of(shown.encoded().instance());
+            return drained.getOrDefault(addressAndPort(theirs), List.of()).stream()
+                    .anyMatch(ours -> mayBeSameHost(ours, theirs));
+        });
+    }
+
+    private static String addressAndPort(Destination destination) {
+        String address = destination.address().toLowerCase(Locale.ROOT);
+        return HostAndPort.ipAddress(address).map(InetAddress::getHostAddress).orElse(address) + " "
+                + destination.port();
+    }
+
+    /** Containers on different hosts often have the same private IP address. Only their host names tell them apart. */
+    private static boolean mayBeSameHost(Destination one, Destination other) {
+        return one.hostName().equalsIgnoreCase(other.hostName())
+                || one.hostName().equals(one.ipAddr())
+                || other.hostName().equals(other.ipAddr());
+    }
+
+    Ranking explain() {
+        Choice choice = choose();
+        List<Source> considered = isExcepted || choice.rank == Rank.OWN ? List.of() : fallbacks;
+        return new Ranking(
+                choice.rank.name(),
+                choice.shown == null
+                        ? null
+                        : Namespace.ofStored(choice.storedName()).name(),
+                isExcepted,
+                own == null ? 0 : own.held().size(),
+                (int) considered.stream().flatMap(this::drainedHere).count(),
+                (int) considered.stream().flatMap(this::servedHere).count());
+    }
+
+    /** The instances of all sources, the own ones first. */
+    List<ApplicationView> applications() {
+        return Stream.concat(Stream.ofNullable(own), fallbacks.stream())
+                .map(Source::application)
+                .toList();
     }
 }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -25,7 +27,7 @@ public final class ComposedViews {
     private final ViewPublisher publisher;
     private final Fallbacks fallbacks;
     private final LentViews lent;
-    private final Borrowing borrowing;
+    private final BorrowedViews borrowed;
     private final RegionUnions unions;
     private final Outages outages = new Outages();
     private final Map<Namespace, RemoteNamespace> remotes = new ConcurrentHashMap<>();
@@ -33,8 +35,8 @@ public final class ComposedViews {
     private ComposedViews(ViewPublisher publisher, Fallbacks fallbacks) {
         this.publisher = publisher;
         this.fallbacks = fallbacks;
-        this.lent = new LentViews(publisher.budget(), publisher::nanos);
-        this.borrowing = new Borrowing(this::lent, publisher.budget());
+        this.lent = new LentViews(publisher.budget());
+        this.borrowed = new BorrowedViews(publisher, fallbacks, this::lent, outages);
         this.unions = new RegionUnions(this::current, publisher::own);
     }
 
@@ -48,8 +50,21 @@ public final class ComposedViews {
     /** What callers of a namespace see, including what it borrows. */
     public RegistryView current(Namespace namespace) {
         List<Namespace> lenders = fallbacks.of(namespace);
-        RegistryView own = publisher.own(namespace);
-        return lenders.isEmpty() ? own : borrowing.view(namespace, own, lenders);
+        return lenders.isEmpty() ? publisher.own(namespace) : borrowed.current(namespace, lenders).view;
+    }
+
+    /** Explains the choice for an application, whose name may have any letter case. Empty without fallbacks. */
+    public Optional<Ranking> ranking(Namespace namespace, String application) {
+        return Optional.of(fallbacks.of(namespace))
+                .filter(lenders -> !lenders.isEmpty())
+                .map(lenders -> new Candidates(borrowed.current(namespace, lenders).inputs)
+                        .of(InstanceKey.appName(application))
+                        .explain());
+    }
+
+    /** Replaces the ids of the instances that any node holds, by stored name. The map must not change afterwards. */
+    public void setHeld(Map<String, Set<String>> held) {
+        borrowed.doubt(before -> new Doubts(held, before.stale()));
     }
 
     /** The {@link #current} view together with all instances of some remotes. */
@@ -88,7 +103,7 @@ public final class ComposedViews {
     /** Makes a namespace that of a remote. Further calls return the same object. */
     public RemoteNamespace remote(Namespace namespace) {
         publisher.locked(() -> {
-            RemoteNamespace remote = new RemoteNamespace(namespace, publisher);
+            RemoteNamespace remote = new RemoteNamespace(namespace, publisher, borrowed);
             if (remotes.putIfAbsent(namespace, remote) == null) {
                 for (Block block : publisher.own(namespace).blocks(application -> true)) {
                     block.instances().forEach(remote::showRegistered);
@@ -137,7 +152,7 @@ public final class ComposedViews {
 
     private Map<String, Duration> outages() {
         // An outage begins when its change reaches the view.
-        publisher.addPending();
+        borrowed.updateAll();
         return outages.current(publisher.nanos(), application -> ownCount(application) > 0);
     }
 
@@ -165,18 +180,6 @@ public final class ComposedViews {
         }
 
         @Override
-        public boolean needsFlips(Namespace namespace) {
-            return borrows(namespace) || fallbacks.lends(namespace);
-        }
-
-        @Override
-        public void applicationChanged(String application, boolean hasUp, long nanos) {
-            if (borrows(Namespace.ofStored(application))) {
-                outages.note(application, hasUp, nanos);
-            }
-        }
-
-        @Override
         public void droppedFromDeltas(Namespace namespace, List<InstanceKey> keys) {
             if (fallbacks.lends(namespace)) {
                 lent.dropFromDeltas(namespace, keys);
@@ -185,8 +188,8 @@ public final class ComposedViews {
 
         @Override
         public void expire(long oldestNanos) {
-            lent.expireFlips(oldestNanos);
-            borrowing.trim(publisher::own, fallbacks::of);
+            lent.addPending();
+            borrowed.expire(oldestNanos);
             unions.trim();
         }
     }

@@ -6,7 +6,7 @@ package io.rollcall.server.registry.compose;
  *
  * @param app without the namespace
  * @param origin the fallback
- * @param ownInstances hidden from readers; none of them is UP
- * @param sinceMillisAgo for how long this node has seen no own instance that is UP
+ * @param ownInstances hidden from readers; each is held or not UP
+ * @param sinceMillisAgo for how long this node has seen no own instance that is UP and not held
  */
 public record FailedOver(String namespace, String app, String origin, int ownInstances, long sinceMillisAgo) {}

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 
 /**
  * The instances of each fallback again, marked with their {@link Origin}. Changes arrive under the publisher's lock, so a
@@ -26,9 +25,9 @@ final class LentViews {
     /** The heap of each marked instance, until it leaves the deltas. */
     private final Map<InstanceKey, Long> markedBytes = new HashMap<>();
 
-    LentViews(HeapBudget budget, LongSupplier nanos) {
+    LentViews(HeapBudget budget) {
         this.budget = budget;
-        this.views = ViewTable.withFlips(budget, nanos);
+        this.views = new ViewTable(budget);
     }
 
     void add(Namespace namespace, LiveInstance own) {
@@ -48,8 +47,8 @@ final class LentViews {
         }
     }
 
-    void expireFlips(long oldestNanos) {
-        views.expireFlips(oldestNanos);
+    void addPending() {
+        views.updateAll();
     }
 
     RegistryView current(Namespace namespace) {

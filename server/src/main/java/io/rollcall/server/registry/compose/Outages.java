@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Since when applications have had no instance of their own that is UP. That tells a failover from an application that
+ * Since when applications have had no instance of their own that is UP and not held. That tells a failover from an application that
  * has always run elsewhere. Thread-safe.
  */
 public final class Outages {
@@ -24,8 +24,8 @@ public final class Outages {
     private long characters;
 
     /** Notes the state of an application after a change. The oldest outages give way at the limits. */
-    public synchronized void note(String application, boolean hasUp, long nanos) {
-        if (hasUp) {
+    public synchronized void note(String application, boolean isServed, long nanos) {
+        if (isServed) {
             forget(application);
         } else if (sinceNanos.putIfAbsent(application, nanos) == null) {
             characters += application.length();

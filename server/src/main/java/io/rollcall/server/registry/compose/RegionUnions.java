@@ -90,8 +90,7 @@ final class RegionUnions {
                 all,
                 new RecentChanges(
                         ApplicationIndex.EMPTY.replaced(names, (name, none) -> changed(name, changes, all, false)),
-                        ApplicationIndex.EMPTY.replaced(names, (name, none) -> changed(name, changes, all, true))),
-                Set.of());
+                        ApplicationIndex.EMPTY.replaced(names, (name, none) -> changed(name, changes, all, true))));
     }
 
     /** The changed instances of an application that the union lists, or those that it does not. */

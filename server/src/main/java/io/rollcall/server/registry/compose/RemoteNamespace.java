@@ -27,13 +27,20 @@ import java.util.Set;
 public final class RemoteNamespace {
     private final Namespace namespace;
     private final ViewPublisher publisher;
+    private final BorrowedViews borrowed;
     private final Map<InstanceKey, LiveInstance> copies = new HashMap<>();
     private final Set<InstanceKey> registered = new HashSet<>();
     private volatile boolean isOccupied;
 
-    RemoteNamespace(Namespace namespace, ViewPublisher publisher) {
+    RemoteNamespace(Namespace namespace, ViewPublisher publisher, BorrowedViews borrowed) {
+        this.borrowed = borrowed;
         this.namespace = namespace;
         this.publisher = publisher;
+    }
+
+    /** Sets whether the copies have the {@link Rank} of a remote that cannot be read. */
+    public void setStale(boolean isStale) {
+        borrowed.doubt(before -> before.withStale(namespace, isStale && !isOccupied));
     }
 
     /** Whether instances of this cluster use the namespace, so that the copies are hidden. */

@@ -14,7 +14,6 @@ import io.rollcall.server.registry.view.RegistryView;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -153,12 +152,9 @@ public final class CallerList {
         for (Namespace origin : origins) {
             reported.getOrDefault(origin, Set.of()).forEach(key -> changed.add(localKey(key)));
         }
-        for (String stored : changed.stream().map(InstanceKey::app).distinct().toList()) {
-            if (!Objects.equals(before.view.origin(stored), view.origin(stored))) {
-                view.instances(stored).forEach(shown -> changed.add(localKey(shown.key())));
-                before.view.instances(stored).forEach(shown -> changed.add(localKey(shown.key())));
-            }
-        }
+        // A change of one application can switch another one, which has the same virtual address.
+        view.applications().forEachNotIn(before.view.applications(), shown -> changed.add(localKey(shown.key())));
+        before.view.applications().forEachNotIn(view.applications(), shown -> changed.add(localKey(shown.key())));
         return changed;
     }
 

@@ -9,6 +9,7 @@ import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of each namespace without what it borrows, for writes, limits, metrics and diagnosis. Answers to callers
@@ -31,6 +32,10 @@ public final class OwnInstances {
     /** The same for a read that may wait for its client. */
     public PinnedList<LiveInstance> pinnedInstances(Namespace namespace, String application) {
         return pins.of(instances(namespace.stored(application)), shown -> shown);
+    }
+
+    public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {
+        return publisher.own(namespace).firstWithId(id);
     }
 
     /** The sorted names of a namespace's applications, in upper case and without the namespace. */

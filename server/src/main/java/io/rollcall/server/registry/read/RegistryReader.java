@@ -7,11 +7,13 @@ import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.FailedOver;
+import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -74,6 +76,11 @@ public final class RegistryReader {
     /** The namespaces that show the copies of a remote, sorted. */
     public List<Namespace> remotes() {
         return views.remotes();
+    }
+
+    /** Empty if the namespace has no fallback. */
+    public Optional<Ranking> ranking(Namespace namespace, String application) {
+        return views.ranking(namespace, application);
     }
 
     public List<FailedOver> failovers() {

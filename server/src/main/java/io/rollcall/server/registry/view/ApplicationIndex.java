@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,5 +131,23 @@ public final class ApplicationIndex implements ListVersion {
     /** Whether both have the same objects in the same order. */
     public boolean hasSame(ApplicationIndex other) {
         return Arrays.deepEquals(rows, other.rows);
+    }
+
+    /** Passes on each instance that {@code other} lacks, or has in another version. Skips the parts that both share. */
+    @SuppressWarnings("ReferenceEquality") // views are immutable, so a change has a new identity
+    public void forEachNotIn(ApplicationIndex other, Consumer<LiveInstance> action) {
+        for (int row = 0; row < ROWS; row++) {
+            for (ApplicationView ours : Arrays.equals(rows[row], other.rows[row]) ? NONE : rows[row]) {
+                ApplicationView theirs = other.get(ours.name());
+                if (theirs != ours) {
+                    ours.blocks().stream()
+                            .filter(block -> theirs == null || !theirs.has(block))
+                            .flatMap(block -> block.instances().stream())
+                            .filter(shown ->
+                                    theirs == null || theirs.get(shown.key().id()) != shown)
+                            .forEach(action);
+                }
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ public final class ApplicationView implements ListVersion {
 
     /** Computed on first use; 0 before that. */
     private volatile long digest;
+
+    private volatile @Nullable List<String> otherVips;
 
     private ApplicationView(String name, List<Block> blocks, StatusCounts counts) {
         this.name = name;
@@ -104,8 +107,7 @@ public final class ApplicationView implements ListVersion {
     }
 
     /** Returns a copy without the given instances, or null if no instance is left. Merges small neighbouring blocks. */
-    @Nullable
-    ApplicationView without(Set<String> ids) {
+    public @Nullable ApplicationView without(Set<String> ids) {
         boolean[] touched = new boolean[blocks.size()];
         ids.forEach(id -> touched[place(id)] = true);
         List<Block> left = new ArrayList<>(blocks.size());
@@ -143,6 +145,32 @@ public final class ApplicationView implements ListVersion {
 
     public boolean hasUp() {
         return counts.of(InstanceStatus.UP) > 0;
+    }
+
+    /** The distinct lists of virtual addresses, plain and secure, that are not just the application's name. */
+    public List<String> otherVips() {
+        List<String> found = otherVips;
+        if (found == null) {
+            found = otherVips(instances());
+            otherVips = found;
+        }
+        return found;
+    }
+
+    /** The same for some of its instances. */
+    public List<String> otherVips(List<LiveInstance> some) {
+        Set<String> found = new LinkedHashSet<>();
+        for (LiveInstance shown : some) {
+            addIfOther(shown.encoded().vips(), found);
+            addIfOther(shown.encoded().secureVips(), found);
+        }
+        return List.copyOf(found);
+    }
+
+    private void addIfOther(@Nullable String vips, Set<String> found) {
+        if (vips != null && !vips.equalsIgnoreCase(shownName)) {
+            found.add(vips);
+        }
     }
 
     /** A hash of what watchers see, which is the same on every node. */

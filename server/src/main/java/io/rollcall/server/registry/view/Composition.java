@@ -20,14 +20,6 @@ public interface Composition {
     /** Receives a change before any reader can see it. */
     default void published(Namespace namespace, LiveInstance changed) {}
 
-    /** Whether the views of a namespace must maintain {@link RegistryView#flipped}. The result must never change. */
-    default boolean needsFlips(Namespace namespace) {
-        return false;
-    }
-
-    /** Receives the stored name of each changed application in a namespace that {@link #needsFlips}. */
-    default void applicationChanged(String application, boolean hasUp, long nanos) {}
-
     default void droppedFromDeltas(Namespace namespace, List<InstanceKey> keys) {}
 
     /** Follows each expiry of changes. Deltas no longer include those before {@code oldestNanos}. */

@@ -2,15 +2,12 @@ package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,17 +28,7 @@ final class NamespaceView {
     private boolean hasAddedLast;
     private volatile @Nullable RegistryView ready = last;
 
-    /** When each application of {@link RegistryView#flipped} did so last. */
-    private final Map<String, Long> flips = new HashMap<>();
-
-    private final @Nullable LongSupplier flipClock;
-
-    private final Composition composition;
-
-    /** @param flipClock in nanoseconds; null if the namespace neither lends nor borrows */
-    NamespaceView(HeapBudget budget, @Nullable LongSupplier flipClock, Composition composition) {
-        this.composition = composition;
-        this.flipClock = flipClock;
+    NamespaceView(HeapBudget budget) {
         this.budget = budget;
     }
 
@@ -73,11 +60,9 @@ final class NamespaceView {
     RegistryView update() {
         if (!pending.isEmpty()) {
             int applications = last.applications().size();
-            ApplicationIndex before = last.applications();
+
             last = last.with(ChangeBatch.of(pending.values()));
-            if (flipClock != null) {
-                noteFlips(before, flipClock.getAsLong());
-            }
+
             budget.take(
                     Share.REGISTRY,
                     (long) APPLICATION_BYTES * (last.applications().size() - applications));
@@ -85,31 +70,6 @@ final class NamespaceView {
         }
         ready = last;
         return last;
-    }
-
-    private void noteFlips(ApplicationIndex before, long now) {
-        for (InstanceKey key : pending.keySet()) {
-            boolean hasUp = hasUp(last.applications(), key.app());
-            composition.applicationChanged(key.app(), hasUp, now);
-            if (hasUp(before, key.app()) != hasUp) {
-                flips.put(Namespace.shown(key.app()), now);
-            }
-        }
-        if (flips.size() != last.flipped().size()) {
-            last = last.withFlipped(flips.keySet());
-        }
-    }
-
-    private static boolean hasUp(ApplicationIndex index, String name) {
-        ApplicationView application = index.get(name);
-        return application != null && application.hasUp();
-    }
-
-    void expireFlips(long oldestNanos) {
-        if (flips.values().removeIf(at -> at - oldestNanos < 0)) {
-            last = update().withFlipped(flips.keySet());
-            ready = last;
-        }
     }
 
     void dropFromDeltas(List<InstanceKey> keys) {

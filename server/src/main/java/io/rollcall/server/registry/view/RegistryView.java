@@ -5,7 +5,6 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,26 +14,19 @@ import org.jspecify.annotations.Nullable;
  * hash code of a delta is also that of the full list.
  *
  * @param version rises with each change and each expiry of recent changes
- * @param flipped the applications, without the namespace, that recently gained their first or lost their last instance
- *     that is UP. Only fallbacks need them, so the set is empty in a namespace that neither lends nor borrows.
  */
-public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent, Set<String> flipped)
-        implements ListVersion {
-    public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE, Set.of());
+public record RegistryView(long version, ApplicationIndex applications, RecentChanges recent) implements ListVersion {
+    public static final RegistryView EMPTY = new RegistryView(1, ApplicationIndex.EMPTY, RecentChanges.NONE);
 
     RegistryView with(ChangeBatch batch) {
         ApplicationIndex next = applications
                 .without(ChangeBatch.ids(batch.gone(), applications))
                 .with(batch.shown());
-        return new RegistryView(version + batch.size(), next, recent.with(batch, applications, next), flipped);
+        return new RegistryView(version + batch.size(), next, recent.with(batch, applications, next));
     }
 
     RegistryView withoutRecent(Collection<InstanceKey> expired) {
-        return new RegistryView(version + 1, applications, recent.without(expired), flipped);
-    }
-
-    RegistryView withFlipped(Set<String> names) {
-        return new RegistryView(version, applications, recent, Set.copyOf(names));
+        return new RegistryView(version + 1, applications, recent.without(expired));
     }
 
     /** The instances of an application, whose name may have any namespace. */

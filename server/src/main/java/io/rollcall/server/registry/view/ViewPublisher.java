@@ -59,7 +59,7 @@ public final class ViewPublisher implements ChangeListener {
         if (!namespace.isPublic()) {
             budget.take(Share.REGISTRY, NAMESPACE_BYTES);
         }
-        return new NamespaceView(budget, composition.needsFlips(namespace) ? nanos : null, composition);
+        return new NamespaceView(budget);
     }
 
     /** Must precede the first change in a namespace that lends or borrows. */
@@ -163,7 +163,7 @@ public final class ViewPublisher implements ChangeListener {
         while (expireSome(oldest)) {
             // Writers get the lock in between.
         }
-        views.expireFlips(oldest);
+
         composition.expire(oldest);
     }
 
@@ -175,11 +175,6 @@ public final class ViewPublisher implements ChangeListener {
             dropFromDeltas(expired);
             return expired.size() == ViewTable.AT_ONCE || dropExcess() == ViewTable.AT_ONCE;
         }
-    }
-
-    /** Adds the pending changes of all namespaces without waiting for a read. */
-    public void addPending() {
-        views.updateAll();
     }
 
     public HeapBudget budget() {

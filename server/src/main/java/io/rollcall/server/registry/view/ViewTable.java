@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * One {@link RegistryView} for each namespace. The next read after a change adds the change to the view, so clients find
@@ -38,9 +37,8 @@ public final class ViewTable {
         this.newView = newView;
     }
 
-    /** Creates a table whose views all maintain {@link RegistryView#flipped}. */
-    public static ViewTable withFlips(HeapBudget budget, LongSupplier nanos) {
-        return new ViewTable(namespace -> new NamespaceView(budget, nanos, Composition.NONE));
+    public ViewTable(HeapBudget budget) {
+        this(namespace -> new NamespaceView(budget));
     }
 
     public synchronized void add(Namespace namespace, LiveInstance changed) {
@@ -78,7 +76,8 @@ public final class ViewTable {
         return view.update();
     }
 
-    synchronized void updateAll() {
+    /** Adds the pending changes, which keep the instances in memory that they replace. */
+    public synchronized void updateAll() {
         if (pending > 0) {
             views.values().forEach(this::update);
         }
@@ -90,12 +89,6 @@ public final class ViewTable {
         if (view != null) {
             view.dropFromDeltas(keys);
         }
-    }
-
-    /** Also adds all pending changes. */
-    public synchronized void expireFlips(long oldestNanos) {
-        updateAll();
-        views.values().forEach(view -> view.expireFlips(oldestNanos));
     }
 
     /** Removes a view without instances and recent changes, and returns whether it did. */

@@ -31,6 +31,7 @@ class RouteAccessTest {
             read     GET /api/v1/applications
             read     GET /api/v1/applications/{app}
             read     GET /api/v1/applications/{app}/history
+            read     GET /api/v1/applications/{app}/ranking
             read     GET /api/v1/cluster
             read     GET /api/v1/identity
             read     GET /api/v1/instances/{app}/{id}

@@ -6,7 +6,10 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpTarget;
+import io.rollcall.testkit.Ports;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +20,13 @@ class FailoverReportsTest {
     private static final String METRIC = "registry_failover_applications{namespace=\"public\",origin=\"west\"} 1";
 
     private final LocalNode west = new LocalNode();
-    private final LocalNode east = new LocalNode("name=east", "remotes=west=" + west.url(), "fallback=public=west");
+    private final int nacosPort = Ports.freePair(1_000);
+    private final LocalNode east = new LocalNode(
+            "name=east",
+            "remotes=west=" + west.url(),
+            "fallback=public=west",
+            "fallback-except=*-db",
+            "nacos.port=" + nacosPort);
     private final InstanceKey own = east.register("ORDERS", "in-east");
 
     @BeforeEach
@@ -50,12 +59,14 @@ class FailoverReportsTest {
         assertThat(CommandRun.at(east, "why", "orders").out())
                 .contains(
                         "served from west, because it has had no instance of its own that is up for 3 s (1 registered).")
-                .contains("Remote west was read");
+                .contains("rank 2 of 4", "Remote west was read");
 
         east.clearOverride(own, InstanceStatus.UP);
 
         assertThat(east.json("/api/v1/cluster").path("failovers")).isEmpty();
-        assertThat(CommandRun.at(east, "why", "orders").out()).doesNotContain("west");
+        assertThat(CommandRun.at(east, "why", "orders").out())
+                .contains("rank 1 of 4")
+                .doesNotContain("west");
     }
 
     @Test
@@ -86,5 +97,25 @@ class FailoverReportsTest {
         assertThat(CommandRun.at(east, "why", "--namespace", "west", "shop").out())
                 .contains("Remote west was read");
         assertThat(CommandRun.at(east, "cancel", "shop", "only-west").code()).isEqualTo(1);
+    }
+
+    @Test
+    void the_routes_for_one_instance_find_an_own_one_that_the_fallback_hides() {
+        east.cancel(own);
+        east.override(east.register(Backends.at("ORDERS", "drained", "10.0.0.7", 80)), InstanceStatus.OUT_OF_SERVICE);
+        HttpTarget nacos = () -> "http://127.0.0.1:" + nacosPort;
+
+        assertThat(east.json("/eureka/apps/ORDERS").findValuesAsText("instanceId"))
+                .containsExactly("in-west");
+        assertThat(east.json("/eureka/instances/drained").at("/instance/status").asText())
+                .isEqualTo("OUT_OF_SERVICE");
+        assertThat(nacos.json("/nacos/v1/ns/instance?serviceName=orders&ip=10.0.0.7&port=80")
+                        .path("enabled"))
+                .hasToString("false");
+    }
+
+    @Test
+    void why_names_the_exception_of_an_application() {
+        assertThat(CommandRun.at(east, "why", "orders-db").out()).contains("'fallback-except' matches the application");
     }
 }

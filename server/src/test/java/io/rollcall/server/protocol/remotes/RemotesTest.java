@@ -289,6 +289,11 @@ class RemotesTest {
         try (LocalNode node = new LocalNode("remotes=west=" + url() + "/nacos")) {
             node.time.passUntil(() -> ids(node).equals(List.of("10.0.0.1:80")));
             assertThat(remote(node).path("note").asText()).contains("only DEFAULT_GROUP");
+            for (String command : List.of("why", "get")) {
+                assertThat(CommandRun.at(node, command, "--namespace", "west", "orders", "10.0.0.1:80")
+                                .out())
+                        .containsPattern("registered:? +at an unknown time");
+            }
         }
     }
 

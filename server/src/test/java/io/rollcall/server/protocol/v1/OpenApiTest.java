@@ -41,7 +41,7 @@ class OpenApiTest {
             .build();
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode("fallback=borrower=public");
 
     private final JsonNode document = node.get("/openapi.json").json();
     private final JsonSchemaFactory schemas;
@@ -106,6 +106,13 @@ class OpenApiTest {
             new Call("PATCH", VALUES, "/api/v1/applications/LEASED/values?where=zone", "{\"weight\":2}", 400),
             new Call("GET", "/api/v1/applications/{app}/history", "/api/v1/applications/PAPER/history", "", 200),
             new Call("GET", "/api/v1/applications/{app}/history", "/api/v1/applications/%20/history", "", 400),
+            new Call("GET", "/api/v1/applications/{app}/ranking", "/api/v1/applications/PAPER/ranking", "", 404),
+            new Call(
+                    "GET",
+                    "/api/v1/applications/{app}/ranking",
+                    "/ns/borrower/api/v1/applications/PAPER/ranking",
+                    "",
+                    200),
             new Call("GET", "/api/v1/applications/{app}/callers", "/api/v1/applications/PAPER/callers", "", 200),
             new Call("GET", "/api/v1/applications/{app}/callers", "/api/v1/applications/%20/callers", "", 400),
             new Call("GET", ONE + "/history", "/api/v1/instances/PAPER/p-1/history", "", 200),

@@ -18,6 +18,7 @@ import io.rollcall.server.registry.view.ListVersion;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -151,12 +152,26 @@ public final class ServiceListings {
         return origin == null ? Set.of() : unhealthy.apply(origin.stored(application));
     }
 
-    /** Finds an instance by address and cluster, also one that is out of service. */
+    /** Finds an instance by address and cluster, also one that is out of service, or that a fallback hides. */
     public Optional<NacosInstance> find(Service service, NacosInstance wanted) {
         requireKnown(service);
         CallerList list = reader.list(service.namespace());
-        Set<String> held = held(list, service);
-        for (Endpoint endpoint : list.endpoints(service.name().vip())) {
+        Optional<NacosInstance> listed =
+                find(list.endpoints(service.name().vip()).iterator(), wanted, held(list, service));
+        return listed.isPresent()
+                        || service.namespace().equals(list.origin(service.name().vip()))
+                ? listed
+                : find(
+                        reader.own().instances(service.stored()).stream()
+                                .map(Endpoint::of)
+                                .iterator(),
+                        wanted,
+                        Set.of());
+    }
+
+    private static Optional<NacosInstance> find(Iterator<Endpoint> endpoints, NacosInstance wanted, Set<String> held) {
+        while (endpoints.hasNext()) {
+            Endpoint endpoint = endpoints.next();
             Optional<NacosInstance> found = endpoint.destination().address().equals(wanted.ip())
                     ? InstanceMapping.toNacos(endpoint).filter(host -> host.id().equals(wanted.id()))
                     : Optional.empty();

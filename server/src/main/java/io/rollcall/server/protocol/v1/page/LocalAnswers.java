@@ -25,6 +25,7 @@ import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
@@ -279,7 +280,8 @@ final class LocalAnswers {
         List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, now);
         if (node.reader().list(question.scope()).isDerived()) {
             ClusterDocument cluster = new ClusterResource(node).document(null);
-            story = joined(story, Borrowed.story(key.app(), Borrowed.origin(facts.listed()), cluster));
+            Optional<Ranking> ranking = node.reader().ranking(question.scope(), Namespace.shown(key.app()));
+            story = joined(story, Borrowed.story(key.app(), Borrowed.origin(facts.listed()), ranking, cluster));
         }
         return new NodeAnswer.Findings(facts.document(), facts.listed(), history, joined(story, memory));
     }

@@ -7,6 +7,7 @@ import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.registry.compose.FailedOver;
 import io.rollcall.server.registry.compose.Origin;
+import io.rollcall.server.registry.compose.Ranking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,22 +31,57 @@ public final class Borrowed {
     }
 
     /**
-     * Says where an application is served from, why, and how old a remote's copy is. Empty if the namespace serves it.
+     * Says where an application is served from, why, and how old a remote's copy is. Empty without fallbacks and remotes.
      *
      * @param app the stored name
      * @param origin that of a listed instance
+     * @param ranking empty without fallbacks, and from a node of an earlier release
      */
-    public static List<String> story(String app, Optional<String> origin, ClusterDocument cluster) {
+    public static List<String> story(
+            String app, Optional<String> origin, Optional<Ranking> ranking, ClusterDocument cluster) {
         Optional<FailedOver> failover = failover(app, cluster);
         Optional<String> source = failover.map(FailedOver::origin).or(() -> origin);
         List<String> story = new ArrayList<>();
         source.filter(name -> !name.equals(Namespace.ofStored(app).name()))
                 .ifPresent(name -> story.add("The application is served from " + name + ", because "
                         + failover.map(Borrowed::reason).orElse("it has no instance of its own") + "."));
+        ranking.ifPresent(known -> story.addAll(story(known)));
         cluster.remotes().stream()
                 .filter(remote -> source.equals(Optional.of(remote.name())))
                 .forEach(remote -> story.add(age(remote)));
         return story;
+    }
+
+    private static List<String> story(Ranking ranking) {
+        if (ranking.excepted()) {
+            return List.of("The setting 'fallback-except' matches the application, so it is never borrowed.");
+        }
+        List<String> story = new ArrayList<>(List.of(rank(ranking.rank())));
+        if (ranking.held() > 0) {
+            story.add("Own instances that do not count as up, because they are held: " + ranking.held() + ".");
+        }
+        if (ranking.drainedHere() > 0) {
+            story.add("Instances that are not borrowed, because their address and port is drained here: "
+                    + ranking.drainedHere() + ".");
+        }
+        if (ranking.servedHere() > 0) {
+            story.add("Instances that are not borrowed, because an own instance serves their name or virtual address: "
+                    + ranking.servedHere() + ".");
+        }
+        return story;
+    }
+
+    private static String rank(String name) {
+        return switch (name) {
+            case "OWN" -> "Callers get rank 1 of 4: own instances, of which one is up and not held.";
+            case "CURRENT_FALLBACK" -> "Callers get rank 2 of 4: a fallback that is current.";
+            case "OWN_HELD" ->
+                "Callers get rank 3 of 4: own instances that are held. No current fallback offers one that is up.";
+            case "STALE_FALLBACK" ->
+                "Callers get rank 4 of 4: a fallback that cannot be read, or whose instances are held.";
+            case "NONE" -> "Neither this namespace nor a fallback offers an instance that is up.";
+            default -> "Callers get the rank " + Words.printable(name) + ".";
+        };
     }
 
     /** Returns a clause such as "it has had no instance of its own that is up for 5 min". */

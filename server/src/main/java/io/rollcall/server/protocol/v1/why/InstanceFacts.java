@@ -74,7 +74,13 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
                 && listed.sinceRenewal().compareTo(renewalInterval().multipliedBy(2)) < 0;
     }
 
-    public Instant registeredAt() {
+    /** Returns words such as "5 min ago". A Nacos server does not say when an instance registered. */
+    public String registeredWhen(Instant now) {
+        Instant at = registeredAt();
+        return at.isAfter(Instant.EPOCH) ? Words.time(Duration.between(at, now)) + " ago" : "at an unknown time";
+    }
+
+    private Instant registeredAt() {
         // Nodes of the first release have it only in Eureka's form.
         return listed.registeredAt() != null
                 ? Instant.parse(listed.registeredAt())

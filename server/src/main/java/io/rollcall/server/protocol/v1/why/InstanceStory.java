@@ -26,7 +26,7 @@ public final class InstanceStory {
     public static List<String> ofKnown(
             InstanceKey key, InstanceFacts facts, ProtectionDocument protection, Instant now) {
         List<String> story = new ArrayList<>();
-        String registered = "registered " + Words.time(Duration.between(facts.registeredAt(), now)) + " ago";
+        String registered = "registered " + facts.registeredWhen(now);
         Optional<String> origin = Borrowed.origin(facts.listed());
         if (origin.isPresent()) {
             return List.of("It was " + registered + " in " + origin.get() + ", and can be changed only there.");

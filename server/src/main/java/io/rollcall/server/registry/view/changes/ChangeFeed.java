@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports each visible change, from any node and in either mode, to any number of subscribers. A renewal is
- * not a change. Thread-safe.
+ * not a change. A switch to or from a fallback reports at least one instance of the application. Thread-safe.
  */
 public final class ChangeFeed {
 

@@ -1,0 +1,30 @@
+package io.rollcall.server.registry.compose;
+
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.registry.view.ApplicationView;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The facts that lower a {@link Rank}, and that no view shows. Immutable.
+ *
+ * @param held the ids of the held instances, by the stored name of their application
+ * @param stale the remotes that cannot be read
+ */
+record Doubts(Map<String, Set<String>> held, Set<Namespace> stale) {
+    static final Doubts NONE = new Doubts(Map.of(), Set.of());
+
+    Doubts withStale(Namespace remote, boolean isStale) {
+        Set<Namespace> next = new HashSet<>(stale);
+        boolean isChange = isStale ? next.add(remote) : next.remove(remote);
+        return isChange ? new Doubts(held, Set.copyOf(next)) : this;
+    }
+
+    Source source(ApplicationView application) {
+        return new Source(
+                application,
+                held.getOrDefault(application.name(), Set.of()),
+                !stale.isEmpty() && stale.contains(Namespace.ofStored(application.name())));
+    }
+}

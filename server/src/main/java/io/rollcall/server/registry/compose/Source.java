@@ -1,0 +1,58 @@
+package io.rollcall.server.registry.compose;
+
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.registry.view.ApplicationView;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The instances that one namespace or remote has of an application. Immutable.
+ *
+ * @param held ids; it may name instances that are gone
+ */
+record Source(ApplicationView application, Set<String> held, boolean isStale) {
+    /** Only this many virtual addresses of a list count, which bounds the heap of a choice. */
+    private static final int MOST_VIPS = 16;
+
+    /** Whether an instance is UP and not held. */
+    boolean hasLiving() {
+        return application.counts().of(InstanceStatus.UP) > held.size() || (application.hasUp() && !living().isEmpty());
+    }
+
+    private List<LiveInstance> living() {
+        return application.instances().stream()
+                .filter(shown -> shown.status() == InstanceStatus.UP
+                        && !held.contains(shown.key().id()))
+                .toList();
+    }
+
+    /** The virtual addresses of all instances, in upper case. The name of the application may be missing. */
+    Stream<String> aliases() {
+        return split(application.otherVips());
+    }
+
+    Stream<String> aliasesOf(LiveInstance instance) {
+        return split(application.otherVips(List.of(instance)));
+    }
+
+    Stream<String> aliasesOfLiving() {
+        boolean areAllLiving = held.isEmpty()
+                && application.counts().of(InstanceStatus.UP)
+                        == application.counts().total();
+        return areAllLiving ? aliases() : split(application.otherVips(living()));
+    }
+
+    boolean hasAliases() {
+        return !application.otherVips().isEmpty();
+    }
+
+    private static Stream<String> split(List<String> lists) {
+        return lists.stream()
+                .flatMap(vips -> Stream.of(vips.split(",", MOST_VIPS + 1)).limit(MOST_VIPS))
+                .filter(vip -> !vip.isBlank())
+                .map(vip -> vip.strip().toUpperCase(Locale.ROOT));
+    }
+}
