@@ -50,13 +50,14 @@
     <!-- A fixed stamp makes two builds of one commit byte for byte the same. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
+    <!-- .mvn/maven.config has the versions of three plugins, because modules without this parent use them too. -->
     <jackson.version>2.22.4</jackson.version>
     <jersey.version>3.1.12</jersey.version>
     <grizzly.version>4.0.2</grizzly.version>
     <woodstox.version>7.2.2</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <!-- PageFiles and server/package.json name these two versions, too. Preact 10.28.0 loses rows of a table. -->
+    <!-- Preact 10.28.0 loses rows of a table. -->
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <ratis.version>3.3.0</ratis.version>
@@ -411,12 +412,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>${dependency.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>${install.plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -453,7 +454,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>${spotless.plugin.version}</version>
           <configuration>
             <java>
               <palantirJavaFormat>

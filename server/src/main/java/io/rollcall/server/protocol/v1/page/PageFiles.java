@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
@@ -40,16 +41,7 @@ public final class PageFiles {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** The versions are those of the POM. The jar contains only these files of the WebJars. */
-    private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/";
-
-    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
-
-    private static final Map<String, String> LIBRARIES = Map.of(
-            "modules/lib/preact.js", PREACT + "dist/preact.module.js",
-            "modules/lib/hooks.js", PREACT + "hooks/dist/hooks.module.js",
-            "modules/lib/uplot.js", UPLOT + "dist/uPlot.iife.min.js",
-            "modules/lib/uplot.css", UPLOT + "dist/uPlot.min.css");
+    private static final Properties LIBRARIES = libraries();
 
     /** The files that have been requested. A name without a file is not kept. */
     private final Map<String, Loaded> files = new ConcurrentHashMap<>();
@@ -109,8 +101,18 @@ public final class PageFiles {
                 : Problem.notFound().response();
     }
 
+    private static Properties libraries() {
+        try (InputStream in = PageFiles.class.getResourceAsStream("libraries.properties")) {
+            Properties paths = new Properties();
+            paths.load(in);
+            return paths;
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
     private static @Nullable Loaded load(String name) {
-        try (InputStream in = PageFiles.class.getResourceAsStream(LIBRARIES.getOrDefault(name, name))) {
+        try (InputStream in = PageFiles.class.getResourceAsStream(LIBRARIES.getProperty(name, name))) {
             if (in == null) {
                 return null;
             }
