@@ -94,20 +94,10 @@ class PersistentUpgradeIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    @ParameterizedTest(name = "from {0}, with TLS: {1}")
-    @CsvSource({"SECOND,true", "FIRST,false"})
-    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(RollcallJar old, boolean tls) {
-        upgradeAndRollOneBack(old, tls);
-    }
-
     @LongRun
     @ParameterizedTest(name = "from {0}, with TLS: {1}")
-    @CsvSource({"FOURTH,true", "SECOND,false", "FIRST,true"})
-    void an_upgrade_loses_no_write_with_the_other_setting_of_tls(RollcallJar old, boolean tls) {
-        upgradeAndRollOneBack(old, tls);
-    }
-
-    private void upgradeAndRollOneBack(RollcallJar old, boolean tls) {
+    @CsvSource({"FOURTH,true", "SECOND,true", "SECOND,false", "FIRST,true", "FIRST,false"})
+    void an_upgrade_and_the_rollback_of_one_member_lose_no_acknowledged_write(RollcallJar old, boolean tls) {
         try (ProcessCluster cluster = new ProcessCluster(folder)
                 .persistent()
                 .of(old)

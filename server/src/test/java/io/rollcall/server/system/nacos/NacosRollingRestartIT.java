@@ -7,6 +7,7 @@ import io.rollcall.server.process.ProcessCluster;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.InstanceBody;
+import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not afterwards, so that only the push after their new subscription can bring the change.
  */
 @Tag("system")
+@LongRun
 class NacosRollingRestartIT {
     private static final String SERVICE = "orders";
     private static final int STEADY_PORT = 1;
